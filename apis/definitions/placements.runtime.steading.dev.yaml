@@ -107,6 +107,8 @@ schema:
                                 additionalProperties:
                                   type: integer
                                 type: object
+                              forwards:
+                                type: boolean
                               image:
                                 type: string
                               linked:

@@ -23,3 +23,16 @@ func TestThePodQuotaCoversTheGrantedServices(t *testing.T) {
 		})
 	}
 }
+
+func TestTheRequestMarksASidecarThatForwardsPorts(t *testing.T) {
+	l := begin(t, steading.EnvironmentSpec{Type: steading.TypeRuntime, Services: []steading.Service{
+		{Name: "db", Image: "postgres", Ports: []int32{5432}, Links: steading.Links{Aliases: []string{"shop_db"}}},
+		{Name: "web", Image: "nginx", Links: steading.Links{Localhost: []string{"db"}}},
+	}})
+	edit(t, l.in, placement, func(p *runtimev1.Placement) {
+		got := p.Spec.ForProvider.Request.Workspace.Services.Services
+		if len(got) != 2 || !got[0].Linked || got[0].Forwards || !got[1].Forwards {
+			t.Errorf("the request has the services %+v, want two sidecars of which only the second forwards ports", got)
+		}
+	})
+}

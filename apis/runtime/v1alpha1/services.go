@@ -52,6 +52,9 @@ type ServiceRequest struct {
 	// Linked is true if the service's pod has the container that maintains host aliases and local ports.
 	// +optional
 	Linked bool `json:"linked,omitempty"`
+	// Forwards is true if that container forwards local ports, so that the service's connections pass through it.
+	// +optional
+	Forwards bool `json:"forwards,omitempty"`
 }
 
 // LinkLimits returns the limits of the container that maintains host aliases and local ports. In a service's pod,
@@ -67,7 +70,7 @@ type GrantedService struct {
 	// Memory limit of its container.
 	Memory resource.Quantity `json:"memory"`
 	// LinkCPU is the CPU limit of the container that maintains the pod's host aliases and local ports. Absent if the pod has no such
-	// container. Also absent if the grant was made before v0.7.0, in which case the limit is 100m.
+	// container. Also absent if the limit is 100m, because the container forwards local ports or the grant was made before v0.7.0.
 	// +optional
 	LinkCPU *resource.Quantity `json:"linkCPU,omitempty"`
 	// Asked identifies the share, CPU and memory that the service requested. While this request and the environment's spec.size are

@@ -85,7 +85,10 @@ func requestServices(spec steading.EnvironmentSpec, tenant string) *runtimev1.Se
 			r.RuntimeLinked = m.LinkedAmong(containers)
 			continue
 		}
-		asked := runtimev1.ServiceRequest{Name: m.Name, Image: m.Image, Share: shareOf(m.Service), Memory: m.Memory.Quantity(), Linked: m.LinkedAmong(containers)}
+		asked := runtimev1.ServiceRequest{
+			Name: m.Name, Image: m.Image, Share: shareOf(m.Service), Memory: m.Memory.Quantity(),
+			Linked: m.LinkedAmong(containers), Forwards: len(m.Localhost) > 0,
+		}
 		if len(m.ExtendedResources) > 0 {
 			asked.ExtendedResources = &m.ExtendedResources
 		}

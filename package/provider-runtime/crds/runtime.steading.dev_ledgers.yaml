@@ -416,7 +416,7 @@ spec:
                                 - type: string
                                 description: |-
                                   LinkCPU is the CPU limit of the container that maintains the pod's host aliases and local ports. Absent if the pod has no such
-                                  container. Also absent if the grant was made before v0.7.0, in which case the limit is 100m.
+                                  container. Also absent if the limit is 100m, because the container forwards local ports or the grant was made before v0.7.0.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                               memory:
@@ -677,6 +677,11 @@ spec:
                                     description: ExtendedResources that the service
                                       requests.
                                     type: object
+                                  forwards:
+                                    description: Forwards is true if that container
+                                      forwards local ports, so that the service's
+                                      connections pass through it.
+                                    type: boolean
                                   image:
                                     description: Image that the service runs. It is
                                       empty for the pod that receives the files of

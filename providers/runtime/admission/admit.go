@@ -121,11 +121,8 @@ func (d *decider) describeFloor(a Applicant, want steading.Resources, resource s
 	if resource == "storage" && a.minVolume != "" {
 		overhead = fmt.Sprintf(" with the class's minimum of %s per volume", a.minVolume)
 	}
-	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked }); i >= 0 {
-		linked := a.requestedServices().Services[i]
-		if q := amountOf(a.linkOverhead(linked).Add(a.leastLink(linked)), resource); !q.IsZero() {
-			overhead += fmt.Sprintf(" (%s per pod is for the sidecar that serves localhost, docker's resolver, and aliases containing an underscore or a dot)", formatQuantity(q))
-		}
+	if q := amountOf(a.leastLinks(), resource); !q.IsZero() {
+		overhead += fmt.Sprintf(" (%s is for the sidecars that serve localhost, docker's resolver, and aliases containing an underscore or a dot)", formatQuantity(q))
 	}
 	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
 		if q := amountOf(leastOf(a.requestedServices().Services[i]), resource); !q.IsZero() {

@@ -55,7 +55,7 @@ func TestTheSplitOfTheSize(t *testing.T) {
 		{splitFor(new(asks("dev", noSize)), "", web, receiver), "0/0, web 2/2Gi, steading-sync 1/128Mi"},
 		{splitFor(new(asks("dev", sized(sizeOf("1", "1Gi", "4Gi")))), "", web, receiver), "0/0, web 770m/896Mi, steading-sync 230m/128Mi"},
 		{splitFor(&tight, "", fixed, fixed), "memory 1Gi is below the 1400Mi that spec.services needs, 376Mi short: raise spec.size.memory"},
-		{splitFor(new(asks("dev", sized(sizeOf("120m", "1Gi", "4Gi")))), "", linked, linked), "cpu 120m is below the 140m that spec.services needs (20m per pod is for"},
+		{splitFor(new(asks("dev", sized(sizeOf("110m", "1Gi", "4Gi")))), "", linked, linked), "cpu 110m is below the 120m that spec.services needs (20m is for the sidecars"},
 		{splitFor(&tight, "", serviceOf("a/b", ""), db, serviceOf("c/d", "")), "image docker.io/a/b of service a/b, docker.io/c/d of service c/d is not from an allowed registry"},
 		{splitFor(new(asks("dev", sized(sizeOf("1", "1Gi", "3Gi")))), "", db), "storage 3Gi is below the 4Gi that the home volume (2Gi) and spec.volumes (2Gi) need"},
 	} {

@@ -9,14 +9,23 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// The link sidecar of a service gets a tenth of its pod's CPU, but at least leastLinkCPU millicores and at most v1alpha1.LinkLimits. The
-// sidecar is mostly idle. A fixed low limit would still delay each start, because the limit also applies while the container is created.
-const linkDivisor, leastLinkCPU = 10, 20
+// The link sidecar of a service gets a twentieth of its pod's CPU, but at least leastLinkCPU millicores and at most v1alpha1.LinkLimits.
+// leastLinkCPU is the lowest limit that the kernel can enforce.
+//
+// The sidecar is mostly idle, but the namespace's quota counts its limit. The limit grows with the pod, because it also applies while the
+// container is created, which takes about 30 ms of CPU time: two seconds at 10m, and a third of a second at 100m.
+const linkDivisor, leastLinkCPU = 20, 10
+
+// sharesWithLink reports whether a service's link sidecar takes a part of the service's share of the CPU. A sidecar that forwards local
+// ports has v1alpha1.LinkLimits instead, because a lower limit would slow down the service's connections.
+func (a Applicant) sharesWithLink(s v1alpha1.ServiceRequest) bool {
+	return s.Linked && !s.Forwards && !a.fixedLinks
+}
 
 // linkCPU returns the millicores of a service's link sidecar, if the pod has the given millicores. It returns zero if the pod's CPU is not
 // shared with a sidecar.
 func (a Applicant) linkCPU(s v1alpha1.ServiceRequest, pod int64) int64 {
-	if !s.Linked || a.fixedLinks {
+	if !a.sharesWithLink(s) {
 		return 0
 	}
 	return min(max(pod/linkDivisor/cpu.step*cpu.step, leastLinkCPU), cpu.of(v1alpha1.LinkLimits()))
@@ -30,12 +39,12 @@ func (a Applicant) leastLink(s v1alpha1.ServiceRequest) steading.Resources {
 // linkOverhead returns the resources of a service's link sidecar that do not depend on the service's share.
 func (a Applicant) linkOverhead(s v1alpha1.ServiceRequest) steading.Resources {
 	switch {
-	case !s.Linked:
-		return steading.Resources{}
-	case a.fixedLinks:
+	case a.sharesWithLink(s):
+		return steading.Resources{Memory: v1alpha1.LinkLimits().Memory}
+	case s.Linked:
 		return v1alpha1.LinkLimits()
 	default:
-		return steading.Resources{Memory: v1alpha1.LinkLimits().Memory}
+		return steading.Resources{}
 	}
 }
 
@@ -54,11 +63,19 @@ func (a Applicant) grantedPod(s v1alpha1.ServiceRequest, g v1alpha1.GrantedServi
 	switch {
 	case g.LinkCPU != nil:
 		return pod.Add(steading.Resources{CPU: *g.LinkCPU})
-	case s.Linked && !a.fixedLinks:
+	case a.sharesWithLink(s):
 		return steading.Resources{Memory: g.Memory}
 	default:
 		return pod
 	}
+}
+
+// leastLinks returns the minimum resources of all the services' sidecars.
+func (a Applicant) leastLinks() (all steading.Resources) {
+	for _, s := range a.requestedServices().Services {
+		all = all.Add(a.linkOverhead(s)).Add(a.leastLink(s))
+	}
+	return all
 }
 
 // stepForLinks adds the total resources of the services' sidecars to the plan, if there are any.

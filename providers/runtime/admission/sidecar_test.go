@@ -21,7 +21,7 @@ func linkedServices(n int) (all []v1alpha1.ServiceRequest) {
 	return all
 }
 
-func TestASidecarGetsATenthOfItsPodsCPU(t *testing.T) {
+func TestASidecarGetsATwentiethOfItsPodsCPU(t *testing.T) {
 	limited := linkedServices(1)
 	limited[0].CPU = new(resource.MustParse("500m"))
 	for name, tc := range map[string]struct {
@@ -29,11 +29,11 @@ func TestASidecarGetsATenthOfItsPodsCPU(t *testing.T) {
 		services []v1alpha1.ServiceRequest
 		want     string
 	}{
-		"13 services":                 {"2", linkedServices(13), "130m+20m"},
-		"57 services":                 {"4", linkedServices(57), "50m+20m"},
-		"4 services":                  {"2", linkedServices(4), "450m+40m"},
-		"at most the earlier limit":   {"2", linkedServices(1), "1890m+100m"},
-		"a service's own limit stays": {"2", limited, "500m+50m"},
+		"13 services":                 {"2", linkedServices(13), "140m+10m"},
+		"57 services":                 {"3420m", linkedServices(57), "50m+10m"},
+		"4 services":                  {"2", linkedServices(4), "480m+20m"},
+		"at most the earlier limit":   {"2", linkedServices(1), "1900m+100m"},
+		"a service's own limit stays": {"2", limited, "500m+20m"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := asks("dev", sized(sizeOf(tc.cpu, "8Gi", "4Gi")))
@@ -46,6 +46,31 @@ func TestASidecarGetsATenthOfItsPodsCPU(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestASidecarThatForwardsPortsKeepsItsFullLimit(t *testing.T) {
+	services := linkedServices(13)
+	services[0].Forwards = true
+	a := asks("dev", sized(sizeOf("2", "8Gi", "4Gi")))
+	splitFor(&a, "", services...)
+	before := a.grantedWorkspace().GetServices()
+	total := v1alpha1.LinkLimits().CPU
+	for i, g := range before {
+		total.Add(g.CPU)
+		if (g.LinkCPU == nil) != (i == 0) {
+			t.Fatalf("the sidecar of %s has the limit %v", g.Name, g.LinkCPU)
+		}
+		if g.LinkCPU != nil {
+			total.Add(*g.LinkCPU)
+		}
+	}
+	if len(before) != len(services) || total.MilliValue() > 2000 {
+		t.Fatalf("%d services and their sidecars get %s of 2 CPUs", len(before), &total)
+	}
+	splitFor(&a, "", services[:12]...)
+	if diff := cmp.Diff(before[:12], a.grantedWorkspace().GetServices()); diff != "" {
+		t.Errorf("removing a service would restart the others:\n%s", diff)
 	}
 }
 
@@ -76,7 +101,7 @@ func TestSidecarsOfAnEarlierReleaseKeepTheirLimitUntilTheServicesChange(t *testi
 		t.Errorf("unchanged services would restart:\n%s", diff)
 	}
 	splitFor(&a, "", linkedServices(12)...)
-	if g := a.grantedWorkspace().GetServices()[0]; g.CPU.String() != "140m" || g.LinkCPU.String() != "20m" {
+	if g := a.grantedWorkspace().GetServices()[0]; g.CPU.String() != "150m" || g.LinkCPU.String() != "10m" {
 		t.Errorf("after a change, a service gets %s and its sidecar %s", &g.CPU, g.LinkCPU)
 	}
 }
