@@ -125,7 +125,8 @@ func DownCommand(c *client.Client) *cobra.Command {
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args
 			if cmd.Flags().Changed("stop-timeout") {
-				terminal.Say(o.Err, "Note: a pod's grace period is set when it starts, so each service still gets its stop_grace_period to exit, instead of -t.")
+				terminal.Say(o.Err, "Note: -t has no effect, because a pod's grace period is fixed when the pod starts. "+
+					"To change how long a service may take to exit, set its stop_grace_period and run \"up\".")
 			}
 			return o.Run(cmd.Context())
 		},
