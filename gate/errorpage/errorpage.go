@@ -140,7 +140,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 	for _, c := range p.Calls {
 		sources = append(sources, c.Origin)
 	}
-	h.Set("Content-Security-Policy", strings.Join(sources, " "))
+	h.Add("Content-Security-Policy", strings.Join(sources, " ")) // Keep the caller's policy. Browsers enforce both.
 	h.Set("Referrer-Policy", "same-origin")
 	w.WriteHeader(p.Status)
 	_ = layout.Execute(w, struct { // This fails only if the client has disconnected.

@@ -67,8 +67,12 @@ func (l *Login) parseAuthorization(ctx context.Context, browser session, query u
 		return agentGrant{}, &oauthError{"invalid_client", err.Error()}
 	}
 	redirect := c.redirectURI(query.Get("redirect_uri"))
-	if redirect == nil || len(query.Get("state")) > maxState {
-		return agentGrant{}, &oauthError{"invalid_request", "the redirect URI is not registered for this client, or the state is longer than 1024 bytes"}
+	if redirect == nil {
+		return agentGrant{}, &oauthError{"invalid_request", "the redirect URI is not registered for this client, or uses neither https nor localhost: " +
+			"update the client, or give it a token from kubectl steading mcp --print-token"}
+	}
+	if len(query.Get("state")) > maxState {
+		return agentGrant{}, &oauthError{"invalid_request", fmt.Sprintf("the state is longer than %d bytes", maxState)}
 	}
 	limits, known := agentgrant.ForPath(l.resourcePath(cmp.Or(query.Get("resource"), l.o.URL+names.MCPPath)))
 	// A client that registers again keeps its environments. Another website cannot get them by taking the client's name.

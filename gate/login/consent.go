@@ -67,7 +67,7 @@ func (l *Login) askConsent(w http.ResponseWriter, r *http.Request, browser sessi
 }
 
 func clientFacts(g agentGrant) []errorpage.Fact {
-	name := errorpage.Fact{Label: "Client", Value: g.Client, Note: "The client has chosen this name itself."}
+	name := errorpage.Fact{Label: "Client", Value: g.Client, Note: "This name is not verified."}
 	if g.Request.Publisher != "" {
 		name.Note = "Published by " + g.Request.Publisher + "."
 	}
@@ -82,12 +82,12 @@ func clientFacts(g agentGrant) []errorpage.Fact {
 func limitFields(tenants []string, choices url.Values) []errorpage.Field {
 	fields := []errorpage.Field{
 		{Name: fieldTenant, Label: "Tenant", Options: tenants},
-		{Name: fieldLent, Label: "Existing environments that it may use", Hint: "Names, separated by commas. Default: only those that this client creates."},
-		{Name: fieldMax, Label: "New environments that it may have", Hint: "They are isolated, have no URL, and expire after " + agentgrant.DefaultExpireAfter + ". A clone keeps the size of its source."},
-		{Name: fieldCPU, Label: "CPU of each", Narrow: true},
+		{Name: fieldLent, Label: "Existing environments that the agent may use", Hint: "Names, separated by commas. Default: none."},
+		{Name: fieldMax, Label: "Maximum number of new environments", Hint: "Each is isolated, has no URL, expires after " + agentgrant.DefaultExpireAfter + ", and has the size below. A clone keeps the size of its source."},
+		{Name: fieldCPU, Label: "CPU", Narrow: true},
 		{Name: fieldMemory, Label: "Memory", Narrow: true},
 		{Name: fieldStorage, Label: "Storage", Narrow: true},
-		{Name: fieldHosts, Label: "Hosts that they may reach", Hint: "Such as npm, github, api.example.com, or none. Default: any public host that the tenant allows."},
+		{Name: fieldHosts, Label: "Hosts that new environments may reach", Hint: "Such as npm, github, api.example.com, or none. Default: any public host that the tenant allows."},
 	}
 	for i := range fields {
 		fields[i].Value = choices.Get(fields[i].Name)

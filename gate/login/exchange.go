@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"time"
 
 	"golang.org/x/oauth2"
@@ -76,6 +77,9 @@ func parseClientForm(w http.ResponseWriter, r *http.Request) bool {
 // presentedGrant returns the session in a token request's code or refresh token, if the request may use it. It does not check the Account.
 func (l *Login) presentedGrant(r *http.Request) (s session, _ *oauthError, err error) {
 	form := r.PostForm
+	if name := missingParameter(form); name != "" {
+		return s, &oauthError{"invalid_request", "the parameter " + name + " is missing"}, nil
+	}
 	switch form.Get("grant_type") {
 	case grantByCode:
 		s, err = l.openGrant(r.Context(), inAuthorizationCode, form.Get("code"))
@@ -90,12 +94,28 @@ func (l *Login) presentedGrant(r *http.Request) (s session, _ *oauthError, err e
 	switch {
 	case err != nil:
 		return s, nil, err
-	case ticket.Digest(form.Get("client_id")) != s.Agent.ClientID:
+	case form.Get("client_id") != "" && ticket.Digest(form.Get("client_id")) != s.Agent.ClientID:
 		return s, nil, signinproto.RefusedError("the grant belongs to another client")
 	case form.Get("resource") != "" && l.resourcePath(form.Get("resource")) != s.Agent.Limits.Path():
 		return s, &oauthError{"invalid_target", "the grant is valid only for " + l.o.URL + s.Agent.Limits.Path()}, nil
 	}
 	return s, nil, nil
+}
+
+// missingParameter returns the first required parameter that a token request does not have, or "". A public client has to identify itself
+// only when it exchanges a code (OAuth 2.1, sections 4.1.3 and 4.3.1).
+func missingParameter(form url.Values) string {
+	required := []string{"grant_type"}
+	switch form.Get("grant_type") {
+	case grantByCode:
+		required = []string{"code", "code_verifier", "client_id"}
+	case grantByRefresh:
+		required = []string{"refresh_token"}
+	}
+	if i := slices.IndexFunc(required, func(name string) bool { return form.Get(name) == "" }); i >= 0 {
+		return required[i]
+	}
+	return ""
 }
 
 // verifier matches a PKCE code verifier (RFC 7636).

@@ -88,6 +88,7 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	handle := func(pattern string, h http.HandlerFunc) {
 		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("X-Frame-Options", "DENY")
+			w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'")
 			h(w, r)
 		})))
 	}

@@ -102,9 +102,10 @@ func (l *Login) describeServer(w http.ResponseWriter, _ *http.Request) {
 }
 
 // describeResource serves the protected resource metadata of an MCP endpoint (RFC 9728). It does not reveal whether an environment exists.
+// The resource keeps a trailing slash, because a client rejects metadata whose resource differs from the URL that its user has entered.
 func (l *Login) describeResource(w http.ResponseWriter, r *http.Request) {
 	path := strings.TrimPrefix(r.URL.Path, resourceMetadataPath)
-	if _, ok := agentgrant.ForPath(path); !ok {
+	if _, ok := agentgrant.ForPath(strings.TrimSuffix(path, "/")); !ok {
 		http.NotFound(w, r)
 		return
 	}
@@ -124,7 +125,7 @@ func (l *Login) serveMCP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "Cross-origin requests are not allowed.", http.StatusForbidden)
 		return
 	}
-	challenge := fmt.Sprintf("Bearer resource_metadata=%q", l.o.URL+resourceMetadataPath+path)
+	challenge := fmt.Sprintf("Bearer resource_metadata=%q", l.o.URL+resourceMetadataPath+r.URL.Path)
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		w.Header().Set("WWW-Authenticate", challenge)

@@ -220,6 +220,28 @@ func TestAReplayedCodeOrRefreshTokenRevokesTheGrant(t *testing.T) {
 	c.refresh("invalid_grant", second)
 }
 
+func TestAnIncompleteTokenRequestIsInvalidAndKeepsTheGrant(t *testing.T) {
+	c := newClient(t)
+	code := c.codeIn(c.allow(c.consent()))
+	for _, name := range []string{"grant_type", "code", "code_verifier", "client_id"} {
+		c.exchange(`"invalid_request","error_description":"the parameter `+name+" is missing", "code", code, name, "")
+	}
+	tokens := c.exchange("", "code", code)
+	c.refresh("invalid_request", tokenResponse{})
+	c.exchange("another client", "grant_type", grantByRefresh, "refresh_token", tokens.RefreshToken, "client_id", "mcp.other")
+	c.exchange("", "grant_type", grantByRefresh, "refresh_token", tokens.RefreshToken, "client_id", "")
+}
+
+func TestTheResourceMetadataNamesTheRequestedURL(t *testing.T) {
+	c := newClient(t)
+	for _, path := range []string{"/mcp", "/mcp/", "/mcp/acme/dev", "/mcp/acme/dev/"} {
+		response, err := c.client.Get(c.login + path) //nolint:bodyclose // c.read closes the body.
+		c.read(response, err)
+		metadata := strings.TrimPrefix(response.Header.Get("WWW-Authenticate"), "Bearer resource_metadata=")
+		c.want(c.get(strings.Trim(metadata, `"`)), fmt.Sprintf(`"resource":%q`, c.login+path))
+	}
+}
+
 func TestAnExpiredTokenIsRejected(t *testing.T) {
 	l := &Login{platform: oneHost{&team{}}, sealer: &sealer{platform: oneHost{}}}
 	for life, want := range map[time.Duration]error{time.Minute: nil, 0: errBadToken} {
@@ -240,7 +262,7 @@ func TestTheConsentPageCannotBeSkippedOrFramed(t *testing.T) {
 		t.Errorf("an environment's page gets %+v", a)
 	}
 	response, err := c.client.Get(page.at.String()) //nolint:bodyclose // c.read closes the body.
-	if c.read(response, err); response.Header.Get("X-Frame-Options") != "DENY" {
+	if c.read(response, err); response.Header.Get("X-Frame-Options") != "DENY" || response.Header.Get("Content-Security-Policy") != "frame-ancestors 'none'" {
 		t.Errorf("the headers are %v", response.Header)
 	}
 	c.inviteBrowser()
@@ -313,6 +335,12 @@ func TestAClientIsDescribedByItsMetadataDocument(t *testing.T) {
 			m.Name = strings.Repeat("x", maxMetadata)
 		case "/other":
 			m.ID += "2"
+		case "/incomplete":
+			m.RedirectURIs = nil
+		case "/twice":
+			writeJSON(w, http.StatusOK, m)
+			_, _ = w.Write([]byte("{}"))
+			return
 		case "/confidential":
 			m.AuthMethod = "private_key_jwt"
 		}
@@ -322,7 +350,7 @@ func TestAClientIsDescribedByItsMetadataDocument(t *testing.T) {
 	c := newClient(t, func(o *Options) { o.MCP.Documents = documents.Client() })
 	for path, phrase := range map[string]string{
 		"/moved": "cannot fetch", "/large": "cannot fetch", "/other": "equals its URL", "/confidential": "only public clients", "/": "needs a path",
-		"/client": "Published by " + documents.Listener.Addr().String(),
+		"/incomplete": "redirect_uris", "/twice": "cannot fetch", "/client": "Published by " + documents.Listener.Addr().String(),
 	} {
 		c.want(c.consent("client_id", documents.URL+path), phrase)
 	}

@@ -56,8 +56,8 @@ type clientMetadata struct {
 
 // register serves dynamic client registration. As RFC 7591 allows, it replaces the values that it does not support.
 func register(w http.ResponseWriter, r *http.Request) {
-	var m clientMetadata
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxMetadata)).Decode(&m); err != nil {
+	m, err := decodeMetadata(r.Body)
+	if err != nil {
 		writeJSON(w, http.StatusBadRequest, oauthError{"invalid_client_metadata", "the request must be valid JSON of at most 16 KiB"})
 		return
 	}
@@ -108,11 +108,12 @@ func (l *Login) fetchClient(ctx context.Context, id string) (oauthClient, error)
 	if err != nil {
 		// Only log the cause, which would show the user how names resolve in the cluster.
 		l.log.Warn("Cannot fetch the metadata document of an MCP client", "url", id, "error", err)
-		return oauthClient{}, fmt.Errorf("cannot fetch the client's metadata from %s: it must be JSON of at most 16 KiB, on a host with a public IPv4 address", u.Host)
+		return oauthClient{}, fmt.Errorf("cannot fetch the client's metadata from %s, which must be JSON of at most 16 KiB on a host with a public IPv4 address: "+
+			"if the platform has no internet access, give the client a token from kubectl steading mcp --print-token", u.Host)
 	}
 	switch {
-	case m.ID != id || m.Name == "":
-		return oauthClient{}, errors.New("the client's metadata must have a client_name, and a client_id that equals its URL")
+	case m.ID != id || m.Name == "" || len(m.RedirectURIs) == 0:
+		return oauthClient{}, errors.New("the client's metadata must have a client_name, redirect_uris, and a client_id that equals its URL")
 	case cmp.Or(m.AuthMethod, publicClient) != publicClient && !slices.Contains(m.AuthMethods, publicClient):
 		return oauthClient{}, errors.New("the client's metadata requires client authentication, and this platform supports only public clients")
 	}
@@ -137,7 +138,19 @@ func (l *Login) fetchDocument(ctx context.Context, url string) (m clientMetadata
 	if response.StatusCode != http.StatusOK {
 		return m, fmt.Errorf("the server responded with status %d", response.StatusCode)
 	}
-	err = json.NewDecoder(io.LimitReader(response.Body, maxMetadata)).Decode(&m)
+	return decodeMetadata(response.Body)
+}
+
+// decodeMetadata returns an error unless the whole input is one JSON value of at most maxMetadata bytes.
+func decodeMetadata(from io.Reader) (m clientMetadata, _ error) {
+	text, err := io.ReadAll(io.LimitReader(from, maxMetadata+1))
+	if err != nil {
+		return m, err
+	}
+	if len(text) > maxMetadata {
+		return m, fmt.Errorf("the metadata is larger than %d bytes", maxMetadata)
+	}
+	err = json.Unmarshal(text, &m)
 	return m, err
 }
 
