@@ -34,6 +34,7 @@ func TestLoginServiceIsInstalledOnlyIfConfigured(t *testing.T) {
 		"PrivateRegistry": {least + "}\npackages: {install: true}\nsettings: {runtime: {pullSecretRef: {name: mine}}", 7, []string{"imagePullSecrets: - name: mine"}},
 		"Accounts":        {least + server + "false}", 21, []string{"--issuer=", "--username-claim=email"}},
 		"Trusted":         {least + server + "true}, groupsPrefix: 'oidc:'", 21, []string{"--api-server-trusts-issuer"}},
+		"MCP":             {least + server + "false}, mcp: true", 21, []string{"- --mcp"}},
 		"Gateway":         {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -54,6 +55,7 @@ func TestLoginServiceIsInstalledOnlyIfConfigured(t *testing.T) {
 	}
 	for values, want := range map[string]string{
 		"login: {url: 'https://login.example.com'}":                                    "needs login.issuer",
+		"login: {" + least + ", mcp: true}":                                            "login.mcp needs login.apiServer",
 		"login: {" + least + ", apiServer: {url: 'https://k8s.example.com'}}":          "set login.apiServer.trustsIssuer",
 		"login: {" + least + server + "false}, groupsPrefix: 'oidc:'}":                 "always have the prefix 'login:'",
 		"login: {" + least + server + "false}}\noperators: {groups: ['login:admins']}": "login:admins cannot be an operator",

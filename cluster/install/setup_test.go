@@ -106,7 +106,7 @@ func TestPackagesAreInstalledOnlyIfEnabled(t *testing.T) {
 		t.Errorf("settings that nobody would apply: got %v", err)
 	}
 	objects, plan := hook(t, c, `{registry: copies.internal/s, packages: {install: true, pullSecrets: [login]}, settings: {backup: {maxPause: 1m}},
- login: {url: "https://login.example.com", issuer: i, clientID: c, clientSecretName: s}}`)
+ login: {url: "https://login.example.com", issuer: i, clientID: c, clientSecretName: s, apiServer: {url: "https://k8s.example.com", trustsIssuer: false}, mcp: true}}`)
 	runtimeChart, err := chartutil.LoadChartfile("../../package/charts/runtime/Chart.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +114,7 @@ func TestPackagesAreInstalledOnlyIfEnabled(t *testing.T) {
 	all := oneLine(t, objects) + oneLine(t, plan)
 	for _, want := range []string{
 		"rewriteImage: prefix: copies.internal/s/", "image: copies.internal/s/setup:v", "imagePullSecrets: - name: login", "pullSecrets: - login",
-		"source: " + public + "/provider-runtime:v", "agentImage: copies.internal/s/agent", "loginURL: https://login.example.com",
+		"source: " + public + "/provider-runtime:v", "agentImage: copies.internal/s/agent", "loginURL: https://login.example.com mcp: true",
 		"repository: copies.internal/s/charts/runtime version: " + runtimeChart.Version, "given: maxPause: 1m provider: backup",
 	} {
 		if !strings.Contains(all, want) {
