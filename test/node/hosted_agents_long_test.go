@@ -17,6 +17,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/modelcontextprotocol/go-sdk/auth"
@@ -59,7 +60,7 @@ func TestHostedAgents(t *testing.T) {
 	h.ada = h.invite(t, "ada", "owner")
 	h.tab.Open(t, strings.TrimSpace(h.ada.Run(t, "login", "--link")))
 	h.tab.Eval(t, `document.querySelector("button").click()`)
-	h.tab.See(t, "#account", "login:ada")
+	h.tab.See(t, "#account", "ada")
 	h.shop.await(steading.PowerRunning)
 	h.ada.Want(t, "status shop", 0, suite.Login()+"/mcp/hosted/shop")
 
@@ -150,8 +151,8 @@ func (h *hostedAgents) typeScriptClient(t *testing.T, packages string) {
 	must(t, cmd.Wait())
 }
 
-// conformance runs the scenarios that apply to any server with tools. The others need capabilities that the server does not declare, or
-// tools with fixed names. The suite cannot send a token, so a proxy adds one.
+// conformance runs the scenarios that apply to any server with tools. The others need capabilities that the server does not declare,
+// protocol sessions, or tools with fixed names. The suite cannot send a token, so a proxy adds one.
 func (h *hostedAgents) conformance(t *testing.T) {
 	token := strings.TrimSpace(h.ada.Run(t, "mcp", "--print-token"))
 	login, err := url.Parse(h.url)
@@ -166,23 +167,25 @@ func (h *hostedAgents) conformance(t *testing.T) {
 	}}
 	proxy.Start()
 	defer proxy.Close()
-	for _, scenario := range []string{"server-initialize", "ping", "tools-list", "server-sse-multiple-streams", "dns-rebinding-protection"} {
+	for _, scenario := range []string{"server-initialize", "ping", "tools-list", "dns-rebinding-protection"} {
 		cmd := exec.CommandContext(t.Context(), "conformance", "server", "--url", proxy.URL+"/mcp", "--scenario", scenario)
 		cmd.Dir = t.TempDir()
 		out, err := cmd.CombinedOutput()
 		t.Logf("%s:\n%s", scenario, out)
-		if err != nil {
-			t.Errorf("%s: %v", scenario, err)
+		if err != nil || !regexp.MustCompile(`Passed: [1-9]\S+ 0 failed, 0 warnings`).Match(out) {
+			t.Errorf("%s has not passed: %v", scenario, err)
 		}
 	}
 }
 
 func (h *hostedAgents) replicasAndRevocation(t *testing.T) {
 	ben, e := h.invite(t, "ben", "member"), harness.Environment("hosted", "box")
-	agent := h.withToken(t, ben, "/mcp", "--agent", "nightly", "--cpu", "300m", "--memory", "256Mi", "--max-environments", "1")
+	agent := h.withToken(t, ben, "/mcp", "--agent", "nightly", "--cpu", "300m", "--memory", "256Mi", "--max-environments", "1", "--allow-host", "listed.test")
 	agent.Want(t, "create_environment", harness.Arguments{"name": "box", "image": pushDebian(t), "command": []string{"perl", "-e", "sleep"}})
-	agent.WantRefusal(t, "create_environment", nil, "may have 1 environments")
+	agent.WantRefusal(t, "create_environment", harness.Arguments{"image": pushDebian(t)}, "may have 1 environments")
 	agent.WantRefusal(t, "read_logs", in("shop", harness.Arguments{}), "you have no environment")
+	agent.Want(t, "run_command", in("box", harness.Arguments{"command": `perl -e 'gethostbyname("unlisted.test.")'`}), "allowlist refused unlisted.test")
+	agent.Want(t, "list_environments", nil, "300m CPU, 256Mi memory")
 	start := func(command string) harness.Arguments {
 		return harness.Arguments{"handle": agent.Want(t, "run_command", in("box", harness.Arguments{"command": command, "wait_seconds": 0}))["handle"]}
 	}
@@ -207,6 +210,7 @@ func (h *hostedAgents) replicasAndRevocation(t *testing.T) {
 		t.Fatal("the command does not run before the revocation")
 	}
 	session := regexp.MustCompile(`(\S+) +Agent`).FindStringSubmatch(h.operator.Want(t, "invite ben --list", 0, "nightly in hosted"))[1]
+	revoked := time.Now()
 	h.operator.Want(t, "invite ben --sign-out --session "+session, 0)
 	harness.Eventually(t, "the agent has lost access, and its command has exited", func(ctx context.Context) error {
 		if _, err := agent.ListTools(ctx, nil); err == nil || running() {
@@ -214,6 +218,7 @@ func (h *hostedAgents) replicasAndRevocation(t *testing.T) {
 		}
 		return nil
 	})
+	t.Logf("the revocation took %s", time.Since(revoked).Round(time.Second))
 	h.wantReasonsForRevocation(t, ben)
 	suite.Delete(t, e)
 }
