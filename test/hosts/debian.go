@@ -35,9 +35,16 @@ func qemuArguments(more ...string) []string {
 	}, more...)
 }
 
-// debianImage installs qemu, and returns the cached directory of a Debian image. The image is built by running debian.sh and then the
-// script in the argument setup.
+// debianImage returns the cached directory of a Debian 12 image. The image is built by running debian.sh and then the script in the
+// argument setup.
 func debianImage(ctx context.Context, progress func(string), packages, setup string) (string, error) {
+	// Do not run apt concurrently: the hooks of apt-get update may delete the packages that another suite is installing.
+	return cachedImage(ctx, progress, "apt", debianScript+setup, packages)
+}
+
+// cachedImage installs qemu, and returns the cached directory that a script fills. The script gets that directory and the packages as its
+// arguments, and runs with the lock of the cache directory that is named lock.
+func cachedImage(ctx context.Context, progress func(string), lock, script, packages string) (string, error) {
 	if os.Geteuid() != 0 || runtime.GOARCH != "amd64" {
 		return "", errors.New("run this as root on amd64")
 	}
@@ -49,18 +56,17 @@ func debianImage(ctx context.Context, progress func(string), packages, setup str
 	if err != nil {
 		return "", err
 	}
-	// Do not run apt concurrently: the hooks of apt-get update may delete the packages that another suite is installing.
-	apt, err := local.CacheDir("apt")
+	locked, err := local.CacheDir(lock)
 	if err != nil {
 		return "", err
 	}
-	unlock, err := local.Lock(ctx, filepath.Join(apt, "lock"), nil)
+	unlock, err := local.Lock(ctx, filepath.Join(locked, "lock"), nil)
 	if err != nil {
 		return "", err
 	}
 	defer unlock()
-	script := debianScript + setup
-	image, partial := filepath.Join(cache, fmt.Sprintf("%.8x", sha256.Sum256([]byte(packages+script)))), filepath.Join(cache, "partial")
+	image := filepath.Join(cache, fmt.Sprintf("%.8x", sha256.Sum256([]byte(packages+script))))
+	partial := image + ".partial"
 	if _, err := os.Stat(image); err == nil {
 		return image, nil
 	}

@@ -23,7 +23,7 @@ import (
 //go:embed systemd.sh
 var systemdHostScript string
 
-// A Systemd host is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It has no outbound network access.
+// A Systemd host is an emulated Debian machine with systemd, cgroup v2 and sshd. It has no outbound network access.
 type Systemd struct {
 	// Address is the host:port of sshd. The users are root, admin (with sudo) and visitor (without sudo).
 	Address string
@@ -35,7 +35,7 @@ type Systemd struct {
 	sandbox *local.Sandbox
 }
 
-// StartSystemd boots a fresh machine, with the given Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
+// StartSystemd boots a fresh Debian 12 machine, with the given Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
 // builds the disk once. The caller must stop the machine, which otherwise runs until this process exits.
 func StartSystemd(ctx context.Context, progress func(string), packages ...string) (*Systemd, error) {
 	return startSystemd(ctx, progress, nil, packages...)
@@ -48,6 +48,11 @@ func startSystemd(ctx context.Context, progress func(string), qemu []string, pac
 	if err != nil {
 		return nil, fmt.Errorf("cannot build the disk of a systemd host: %w", err)
 	}
+	return bootSystemd(ctx, progress, image, qemu)
+}
+
+// bootSystemd boots an image whose sshd takes its keys from qemu, with additional arguments for qemu.
+func bootSystemd(ctx context.Context, progress func(string), image string, qemu []string) (*Systemd, error) {
 	s, err := local.NewSandbox("systemd", progress)
 	if err != nil {
 		return nil, err

@@ -37,6 +37,7 @@ var parts = []part{
 	{name: "forge-faults", tests: []selection{{dir: "test/forge", match: "Interrupted"}}},
 	{name: "cgroups", tests: []selection{{dir: "providers/internal/dockerd"}}},
 	{name: "second-node", tests: []selection{{dir: "test/node", match: "SecondNode"}}},
+	{name: "debian-13", tests: []selection{{dir: "local"}}},
 	{name: "make-up", tests: []selection{{dir: "local/cli"}, {dir: "local/launch", match: "Sudo"}}},
 	{name: "make-up-docker", tests: []selection{{dir: "local/launch", match: "Docker|MacOS"}}},
 	{name: "argocd", tests: []selection{{dir: "test/argocd", match: "ArgoCD"}}},
