@@ -62,9 +62,9 @@ func TestAStackOnAContext(t *testing.T) {
 	}
 
 	t.Log("A restore brings back the data of a backup.")
-	p.want("shop", "db", "echo saved >/data/row", "")
+	p.want("shop", "db", "echo saved >/data/row; touch /dev/shm/same", "")
 	p.owner.Want(t, "backup shop --name before --timeout 10m", 0, "is complete")
-	p.want("shop", "db", "echo damaged >/data/row", "")
+	p.want("shop", "db", "echo damaged >/data/row; ls /dev/shm", "same") // The backup froze the container, and did not replace it.
 	p.owner.Want(t, "restore shop --from before --timeout 10m", 0)
 	suite.WaitFor(t, a.e, "ready after the restore", harness.Ready)
 	p.want("shop", "web", "wget -qO- http://db:8000/row", "saved")

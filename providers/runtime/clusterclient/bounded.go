@@ -75,13 +75,16 @@ type bounded struct {
 }
 
 func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
-	req = req.Clone(req.Context())
-	req.Header.Set("Accept", jsonOnly(req.Header.Get("Accept")))
+	upgrade := req.Header.Get("Upgrade") != ""
+	if !upgrade { // The API server forwards an upgrade to the kubelet, which responds with 406 if only JSON is accepted.
+		req = req.Clone(req.Context())
+		req.Header.Set("Accept", jsonOnly(req.Header.Get("Accept")))
+	}
 	res, err := b.inner.RoundTrip(req)
 	if err != nil {
 		return nil, err
 	}
-	if res.StatusCode == http.StatusSwitchingProtocols && req.Header.Get("Upgrade") != "" {
+	if res.StatusCode == http.StatusSwitchingProtocols && upgrade {
 		return res, nil // The connection was upgraded and is not limited here. Its reader must set a limit, as Exec does.
 	}
 	a := &answerBody{body: res.Body, bounded: b, watch: isWatch(req)}

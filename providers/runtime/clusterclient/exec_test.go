@@ -20,6 +20,10 @@ func TestExecThroughAContextsTransport(t *testing.T) {
 		"close frame":                     {"\x01a"},
 	} {
 		s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if accept := r.Header.Get("Accept"); accept != "" && !strings.Contains(accept, "*/*") { // The kubelet does the same.
+				w.WriteHeader(http.StatusNotAcceptable)
+				return
+			}
 			conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{execProtocol}})
 			if err != nil {
 				return
