@@ -12,7 +12,7 @@ import (
 // testOutOfMemory lets each run last for more than ten seconds, so that docker restarts the container without a backoff.
 func testOutOfMemory(t *testing.T) {
 	e := newWorld(t, "memory", steading.TenantSpec{}).shell("shell")
-	e.Spec.Size = steading.MustResources("500m", "48Mi", "1Gi")
+	e.Spec.Size = steading.MustResources("500m", "64Mi", "1Gi")
 	e.Spec.Runtime.Command = []string{"sh", "-c", "sleep 15; exec dd if=/dev/zero of=/dev/null bs=200M count=1"}
 	suite.Create(t, e)
 	until(t, e, "reports the kill", func() bool {
