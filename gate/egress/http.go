@@ -160,6 +160,8 @@ func forward(rw http.ResponseWriter, r *http.Request, to target, scheme string, 
 				reject(rw, http.StatusForbidden, to.name+": "+refused.Error())
 			case errors.As(err, &untrusted):
 				reject(rw, http.StatusBadGateway, to.name+": "+untrusted.Error())
+			case errors.As(err, new(*net.DNSError)):
+				reject(rw, http.StatusBadGateway, "the cluster's DNS cannot resolve "+to.name)
 			default: // Do not return the error, which may quote a header.
 				reject(rw, http.StatusBadGateway, to.name+" cannot be reached")
 			}

@@ -78,6 +78,14 @@ func TestTheServerNameOrTheHostHeaderSelectsTheHost(t *testing.T) {
 	want(t, fmt.Sprint(report.Refusals), "unlisted.example")
 }
 
+func TestAnErrorResponseDistinguishesAFailedLookupFromAFailedConnection(t *testing.T) {
+	w := newWorld(t)
+	w.place("closed.example", "", 22)
+	w.allow(webHost("missing.example"), webHost("closed.example"))
+	want(t, get(w.client(), "http://missing.example/"), "502 Steading's egress proxy: the cluster's DNS cannot resolve missing.example")
+	want(t, get(w.client(), "http://closed.example/"), "502 Steading's egress proxy: closed.example cannot be reached")
+}
+
 func TestEachRequestOfAConnectionIsChecked(t *testing.T) {
 	w := newWorld(t)
 	w.serve("a.example", "", func(rw http.ResponseWriter, r *http.Request) {

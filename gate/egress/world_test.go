@@ -115,7 +115,7 @@ func (w *world) lookup(_ context.Context, host string) ([]netip.Addr, error) {
 	if address, found := w.names[host]; found {
 		return []netip.Addr{address}, nil
 	}
-	return nil, errors.New("no such host")
+	return nil, &net.DNSError{Name: host, IsNotFound: true}
 }
 
 func (w *world) dial(_ context.Context, to netip.AddrPort) (net.Conn, error) {
