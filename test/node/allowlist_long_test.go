@@ -64,8 +64,18 @@ func TestAllowlists(t *testing.T) {
 		c.Outbound = steading.Outbound{CABundle: ca}
 		c.Components = append([]runtimev1.ComponentRepository{{Prefix: suite.Registry.Host() + "/sandbox"}}, c.Components...)
 	})
-	s.create(t, image)
+	sideBySide(t, map[string]func(*testing.T){
+		"an environment": func(t *testing.T) { s.testEnvironment(t, image) },
+		"tenants": func(t *testing.T) {
+			t.Run("jobs are restricted", s.testRunners)
+			t.Run("a tenant requires it", s.testTenant)
+			t.Run("a tenant's cluster", s.testContext)
+		},
+	})
+}
 
+func (s *sandbox) testEnvironment(t *testing.T, image string) {
+	s.create(t, image)
 	s.want(t, "for url in "+silentURLs+"; do curl -sS $url >>/tmp/silent 2>&1 & done; echo started", "started")
 	t.Run("clients reach the listed hosts", s.testClients)
 	t.Run("package managers work with the presets", s.testPresets)
@@ -75,9 +85,6 @@ func TestAllowlists(t *testing.T) {
 	t.Run("the list changes without a restart", s.testEditing)
 	t.Run("backups reach the bucket", s.testBackups)
 	t.Run("without enforcement it does not start", s.testEnforcement)
-	t.Run("a tenant requires it", s.testTenant)
-	t.Run("a tenant's cluster", s.testContext)
-	t.Run("jobs are restricted", s.testRunners)
 
 	suite.Delete(t, s.Environment)
 	suite.WantGone(t, s.Environment)

@@ -17,11 +17,13 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/miekg/dns"
 	"golang.org/x/sys/unix"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/test/harness"
@@ -141,7 +143,32 @@ func (w *internet) serveDNS() {
 	harness.Set(w.t, &suite, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "coredns"}}, func(c *corev1.ConfigMap) {
 		c.Data["Corefile"] = regexp.MustCompile(`forward \. \S+`).ReplaceAllString(c.Data["Corefile"], "forward . "+internetHost)
 	})
-	restart()
+	// CoreDNS reads its Corefile only at its start, and the kubelet may still mount the previous version.
+	for attempt := 1; ; attempt++ {
+		restart()
+		err := w.awaitForwarding()
+		if err == nil {
+			return
+		}
+		if attempt == 3 {
+			w.t.Fatal("the cluster's DNS does not forward to the simulated internet:", err)
+		}
+		w.t.Log("restarting the cluster's DNS again:", err)
+	}
+}
+
+// awaitForwarding waits until the cluster's DNS resolves a name of the simulated internet.
+func (w *internet) awaitForwarding() (failure error) {
+	service := harness.Get(w.t, &suite, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "kube-dns"}})
+	err := wait.PollUntilContextTimeout(w.t.Context(), time.Second, time.Minute, false, func(context.Context) (bool, error) {
+		var reply *dns.Msg
+		reply, failure = dns.Exchange(new(dns.Msg).SetQuestion("ready.test.", dns.TypeA), net.JoinHostPort(service.Spec.ClusterIP, "53"))
+		if failure == nil && len(reply.Answer) == 0 {
+			failure = errors.New("the response is " + dns.RcodeToString[reply.Rcode])
+		}
+		return failure == nil, nil
+	})
+	return errors.Join(failure, err)
 }
 
 // wasQueried reports whether the name server has received a name that contains a text.
