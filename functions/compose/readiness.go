@@ -36,11 +36,12 @@ func Satisfied(in Input, name string, observed Conditioned, desired client.Objec
 	if !IsReady(observed) {
 		return false, nil
 	}
-	return hasSpec(in, name, desired)
+	want, err := parametersOf(desired)
+	return err == nil && hasParameters(in.Children[name], want), err
 }
 
-// HasReported reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true if the
-// child does not exist or is not desired, because there is then nothing to report.
+// HasReported reports whether the observed child has exactly the desired spec, and its provider has reported on that spec. It returns true
+// if the child does not exist or is not desired, because there is then nothing to report.
 func HasReported(in Input, name string, desired client.Object) (bool, error) {
 	observed, exists := in.Children[name]
 	if !exists || desired == nil {
@@ -61,17 +62,20 @@ func HasReported(in Input, name string, desired client.Object) (bool, error) {
 	if c.ObservedGeneration < observed.GetGeneration() {
 		return false, nil
 	}
-	return hasSpec(in, name, desired)
+	want, err := parametersOf(desired)
+	return err == nil && hasParameters(observed, want) && !awaitsRemoval(observed, want), err
 }
 
-func hasSpec(in Input, name string, desired client.Object) (bool, error) {
-	want, err := runtime.DefaultUnstructuredConverter.ToUnstructured(desired)
-	if err != nil {
-		return false, err
-	}
-	wantSpec, _, _ := unstructured.NestedMap(want, "spec", "forProvider")
-	haveSpec, _, _ := unstructured.NestedMap(in.Children[name].Object, "spec", "forProvider")
-	return contains(haveSpec, wantSpec), nil
+// parametersOf returns the spec.forProvider of a desired child.
+func parametersOf(desired client.Object) (map[string]any, error) {
+	object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(desired)
+	parameters, _, _ := unstructured.NestedMap(object, "spec", "forProvider")
+	return parameters, err
+}
+
+func hasParameters(observed *unstructured.Unstructured, want map[string]any) bool {
+	have, _, _ := unstructured.NestedMap(observed.Object, "spec", "forProvider")
+	return contains(have, want)
 }
 
 // contains reports whether have includes everything in want. have may include more, such as the API server's defaults.

@@ -63,8 +63,8 @@ func (c *composition) inProgress() (bool, error) {
 	case c.status.Phase == steading.EnvironmentExpired:
 		return false, nil
 	}
-	// An environment with a schedule can stay ready during a rollout.
-	reported, err := e.HaveReported(c.out, decidingChildren(e)...)
+	// An environment with a schedule can stay ready during a rollout, and a child stays ready until Crossplane has removed a field from it.
+	reported, err := e.HaveReported(c.out, append(decidingChildren(e), observed.ChildBoundary)...)
 	return !reported || mayStillFail(e), err
 }
 

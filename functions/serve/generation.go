@@ -32,7 +32,7 @@ func reportGeneration(req *fnv1.RunFunctionRequest, xr *unstructured.Unstructure
 	if found || out.Ready { // Without the field, Flux would rely on Ready alone.
 		report.generation = &previous
 	}
-	// Wait for one complete reconcile of the composite's spec. Until then, a child that has a field too many still counts as ready.
+	// Wait for one complete reconcile, which also applies the spec to the children that readiness does not depend on.
 	current := conditionsOf(xr)
 	if out.InProgress || current.GetCondition(xpv2.TypeReady).ObservedGeneration < xr.GetGeneration() {
 		return report
