@@ -20,6 +20,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/trace"
@@ -38,7 +39,8 @@ func TestEveryStateOfAClaimHasTheRightHealth(t *testing.T) {
 	releases := record(t, suite, runtimev1.GroupVersion.WithResource("releases"))
 	env := &subject{suite: suite, claims: record(t, suite, steading.GroupVersion.WithResource("environments")), children: releases}
 	e := harness.Environment("states", "shop")
-	e.Spec.Runtime = &steading.Runtime{}
+	// The runtime needs a second field, because Kubernetes cannot propagate the removal of an object's last field to the composite.
+	e.Spec.Runtime = &steading.Runtime{WorkingDir: "/tmp"}
 
 	tenant.succeeds(t, "new tenant", func() {
 		suite.Create(t, harness.Tenant("states", steading.TenantSpec{}))
@@ -83,7 +85,8 @@ func upgrade(t *testing.T, s *subject) {
 	harness.Eventually(t, "the composite has the status of a failed call", func(ctx context.Context) error {
 		xr := &unstructured.Unstructured{}
 		xr.SetGroupVersionKind(steading.GroupVersion.WithKind(steading.XEnvironmentKind))
-		err := admin.Get(ctx, client.ObjectKey{Name: text(s.claims.last(), "spec", "resourceRef", "name")}, xr)
+		xr.SetName(text(s.claims.last(), "spec", "resourceRef", "name"))
+		err := admin.Patch(ctx, xr, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"annotations": {%q: "a test"}}}`, names.AnnotationBreakGlass)))
 		if err != nil {
 			return err
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testFailedUpgradeRestoresTheData changes the version of a claim with spec.backupBeforeUpgrade to one that crashes, and then to one that
-// works.
+// testFailedUpgradeRestoresTheData changes the version of a claim with spec.backupBeforeUpgrade to one that crashes, reverts that
+// change, and then changes it to a version that works.
 func testFailedUpgradeRestoresTheData(t *testing.T) {
 	suite.PlayFailures(t)
 	w := newWorld(t, "upgraded")
@@ -26,6 +26,7 @@ func testFailedUpgradeRestoresTheData(t *testing.T) {
 	if harness.Ready(e) || e.Status.DeployedVersion != "1.4.2" || !strings.Contains(e.Status.Message, "with the data of backup "+backup.Name) {
 		t.Errorf("after the rollback, the claim is %s", harness.Describe(e))
 	}
+	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Version = "1.4.2" })
 	w.wantData(t, e, "one")
 
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Version = "1.4.3" })
