@@ -127,7 +127,7 @@ services:
 }
 
 func TestInvalidIgnoreListIsRejected(t *testing.T) {
-	for extension, phrase := range map[string]string{"{ignores: [a]}": "write it as", "{ignore: ['[']}": "a pattern is invalid", "{size: big}": "with a unit"} {
+	for extension, phrase := range map[string]string{"{ignores: [a]}": `there is no field "ignores"`, "[a]": "write it as", "{ignore: ['[']}": "a pattern is invalid", "{size: big}": "with a unit"} {
 		_, s := synced(t, files{"compose.yaml": "services: {app: {image: app, volumes: ['.:/app']}}\nx-steading: " + extension})
 		s.want(t, Refused, phrase)
 	}

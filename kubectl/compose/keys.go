@@ -2,6 +2,7 @@ package compose
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"maps"
 	"reflect"
@@ -159,7 +160,13 @@ func (t *translation) extension(service string, all types.Extensions, into any, 
 	raw, err := json.Marshal(all[extensionKey])
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.DisallowUnknownFields()
-	if err != nil || decoder.Decode(into) != nil {
-		t.Report.Add(Refused, service, extensionKey, "the value is invalid: write it as "+example)
+	err = cmp.Or(err, decoder.Decode(into))
+	if err == nil {
+		return
 	}
+	problem := "the value is invalid"
+	if field, isUnknown := strings.CutPrefix(err.Error(), "json: unknown field "); isUnknown { // The error has no type of its own.
+		problem = "there is no field " + field
+	}
+	t.Report.Add(Refused, service, extensionKey, problem+": write it as "+example)
 }

@@ -106,13 +106,13 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	var extension struct {
 		Size string `json:"size"`
 	}
-	s.extension("", declared.Extensions, &extension, "{size: 10Gi}")
+	s.extension("", declared.Extensions, &extension, "{size: 10Gi} for volume "+mount.Source)
 	switch i := slices.IndexFunc(s.Spec.Volumes, func(v steading.Volume) bool { return v.Name == name }); {
 	case extension.Size == "", i < 0:
 	case volumeSize.MatchString(extension.Size):
 		s.Spec.Volumes[i].Size = steading.Bytes(extension.Size)
 	default:
-		s.Report.Add(Refused, "", extensionKey, "write the size of volume "+mount.Source+" with a unit, as in {size: 10Gi}")
+		s.Report.Add(Refused, "", extensionKey, "write the size of volume "+mount.Source+" with a unit such as Mi or Gi, as in {size: 10Gi}")
 	}
 }
 

@@ -58,7 +58,7 @@ const sharedMemory steading.Bytes = "2Gi"
 // browser. key is the compose key that requests the host's.
 func (s *service) replaceHostShm(key string) {
 	s.out.ShmSize = cmp.Or(s.out.ShmSize, sharedMemory)
-	s.changed(key, "the service gets its own /dev/shm instead of the host's, as with shm_size: %s; data in it counts toward the service's memory", s.out.ShmSize)
+	s.changed(key, "the service gets its own /dev/shm instead of the host's, as with shm_size: %s; it holds no more than the service's memory, which mem_limit sets", s.out.ShmSize)
 }
 
 // memoryKey returns the compose key that sets the service's memory limit.

@@ -33,10 +33,10 @@ func stopAtArguments(cmd *cobra.Command) { cmd.Flags().SetInterspersed(false) }
 
 // parseCommandLine parses the remaining words of a command line, beginning with its first argument.
 func parseCommandLine(cmd *cobra.Command, c *client.Client, files *project.Files, words []string) (l commandLine, err error) {
+	var p *project.Project
 	var unread error
 	for len(words) > 0 && cmd.ArgsLenAtDash() < 0 {
 		if len(l.args) == 1 && !strings.Contains(l.args[0], "/") {
-			var p *project.Project
 			p, unread = files.Read(cmd.Context())
 			if unread == nil && isServiceWithCommand(cmd, c, p, l.args[0], words) {
 				l.project = p
@@ -46,7 +46,7 @@ func parseCommandLine(cmd *cobra.Command, c *client.Client, files *project.Files
 		l.args = append(l.args, words[0])
 		words, err = resumeParsing(cmd, words[1:])
 		if err != nil {
-			return l, explainUnread(err, l.args[0], unread)
+			return l, explainFlag(err, l.args[0], p, unread)
 		}
 	}
 	l.command = words
@@ -67,12 +67,19 @@ func resumeParsing(cmd *cobra.Command, words []string) ([]string, error) {
 	return cmd.Flags().Args(), nil
 }
 
-// explainUnread adds the error from reading the project to the error about a flag. The flag may belong to a command that follows a service.
-func explainUnread(err error, first string, unread error) error {
-	if unread == nil || errors.Is(unread, compose.ErrNoFile) || errors.Is(err, pflag.ErrHelp) {
+// explainFlag adds to the error about a flag why the first argument was not taken as a service of the project. The flag may belong to a
+// command that was meant to follow a service. unread is the error from reading the project.
+func explainFlag(err error, first string, p *project.Project, unread error) error {
+	switch {
+	case errors.Is(err, pflag.ErrHelp) || errors.Is(unread, compose.ErrNoFile):
+		return err
+	case unread != nil:
+		return fmt.Errorf("%w\nIf %s is a service, correct the project's files: %w", err, first, unread)
+	case p != nil && !p.Has(first) && len(p.Services()) > 0:
+		return fmt.Errorf("%w\nThis project has no service %s. Its services are %s", err, first, strings.Join(slices.Sorted(slices.Values(p.Services())), ", "))
+	default:
 		return err
 	}
-	return fmt.Errorf("%w\nIf %s is a service, correct the project's files: %w", err, first, unread)
 }
 
 // isServiceWithCommand reports whether first is a service of the project, and rest is a command.

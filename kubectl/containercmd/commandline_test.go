@@ -70,7 +70,7 @@ func TestACommandFollowsAServiceWithoutADash(t *testing.T) {
 		"web web -s a:6443":   "[web web] []",
 		"dev web -t -- ls -l": "[dev web] [ls -l] tty",
 		"acme/web ls":         "[acme/web ls] []",
-		"dev web ls -l":       "unknown shorthand flag: 'l' in -l",
+		"dev web ls -l":       "unknown shorthand flag: 'l' in -l\nThis project has no service dev. Its services are shop, web",
 		"dev web --help":      "help",
 	} {
 		var got string

@@ -64,7 +64,9 @@ func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes
 			return Subject{Environment: e, Rest: args, InFolder: true, Project: p}, nil
 		}
 	}
-	if services := p.Services(); errors.As(err, new(*client.NotFoundError)) && len(services) > 0 {
+	// No environment's name has a dot or an underscore, so such an argument can only be a misspelled service.
+	isUnknown := errors.As(err, new(*client.NotFoundError)) || err != nil && strings.ContainsAny(args[0], "._")
+	if services := p.Services(); isUnknown && len(services) > 0 {
 		return s, fmt.Errorf("%w\nThis project has no service of that name either. Its services are %s", err, strings.Join(slices.Sorted(slices.Values(services)), ", "))
 	}
 	return s, err
