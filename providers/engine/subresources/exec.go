@@ -35,11 +35,7 @@ func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) 
 		}
 	}
 	relay.Stream(w, r, func(ctx context.Context, to relay.Streams) error {
-		code, err := c.engine.Exec(ctx, c.ID, command, streamsOf(ctx, query, to))
-		if err != nil {
-			return err
-		}
-		return relay.Exited(code)
+		return runCommand(ctx, c, command, streamsOf(ctx, query, to))
 	})
 	return nil
 }
