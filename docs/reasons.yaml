@@ -407,7 +407,7 @@ ChartRefused:
 TargetUnreachable:
   conditions: [DeletionBlocked, Exposed, Reachable]
   means: The cluster or machine does not respond, or its requests fail.
-  do: Check that it is running, and that the platform can connect to it. If it is permanently lost, have an operator abandon the claim.
+  do: Fix the cause that the message names, or check that the platform can connect to the cluster or machine. Only if it is permanently lost, have an operator abandon the claim.
 ForeignNamespace:
   conditions: [BoundaryReady, CertificateReady, Exposed, HomeReady]
   means: A namespace that does not belong to this claim already has this name.

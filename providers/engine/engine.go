@@ -28,7 +28,7 @@ var (
 	// ErrNotImplemented means that this kind of engine does not support a call or a setting. No engine silently ignores a setting.
 	ErrNotImplemented = errors.New("not supported on this node")
 	// ErrHostKey means that the node presented a host key that is not pinned. The message includes that key.
-	ErrHostKey = errors.New("the host key is not pinned")
+	ErrHostKey = errors.New("cannot verify the host key")
 )
 
 // An Engine runs workloads on one node. It is safe for concurrent use. When a call's context is canceled, the call returns the context's

@@ -84,7 +84,7 @@ func pin(config *ssh.ClientConfig, hostKeys []string) error {
 		if slices.Contains(pinned, keyText(key)) {
 			return nil
 		}
-		return fmt.Errorf("%w: the node presented %q: add it to hostKeys only if it matches a host key in the machine's /etc/ssh", engine.ErrHostKey, keyText(key))
+		return fmt.Errorf("%w: the node presented %q, which is not in hostKeys: add it only if it matches a host key in the machine's /etc/ssh", engine.ErrHostKey, keyText(key))
 	}
 	return nil
 }

@@ -56,8 +56,8 @@ func (t *Tunnel) Dial(ctx context.Context) (net.Conn, error) {
 	}
 	conn, err := c.client.DialContext(ctx, "unix", t.socket)
 	if errors.As(err, new(*ssh.OpenChannelError)) { // OpenSSH gives the same response for all of these causes.
-		return nil, fmt.Errorf("the SSH login works, but user %s cannot connect to %s: check that the daemon is running, that the user is in the "+
-			"socket's group, and that sshd allows forwarding (AllowStreamLocalForwarding, AllowTcpForwarding)", t.login.User(), t.socket)
+		return nil, fmt.Errorf("the SSH login works, but user %s cannot connect to %s: check that the daemon listens at that path, which you can "+
+			"append to the endpoint, that the user is in the socket's group, and that sshd allows forwarding (AllowStreamLocalForwarding, AllowTcpForwarding)", t.login.User(), t.socket)
 	}
 	return conn, err
 }
