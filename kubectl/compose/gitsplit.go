@@ -31,6 +31,9 @@ type GitSplit struct {
 // SplitForGit moves a stack's committed data from its Secret to ConfigMaps, and changes the references in spec accordingly. spec must contain
 // the stack's services, and p must have been loaded with [Source.ForGit].
 func (p *Project) SplitForGit(stack *Stack, spec *steading.EnvironmentSpec) (*GitSplit, error) {
+	if err := p.git.checkMounts(p); err != nil {
+		return nil, err
+	}
 	text, _ := json.Marshal(spec) //nolint:errchkjson // An API type always encodes as JSON.
 	if missing := p.git.namesIn(string(text)); len(missing) > 0 {
 		return nil, fmt.Errorf("the claim needs the value of %s as plain text, such as in an image or a port: set the variable", strings.Join(missing, ", "))

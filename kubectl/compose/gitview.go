@@ -38,6 +38,8 @@ type gitView struct {
 	// dir is the project directory, with symbolic links resolved.
 	dir     string
 	tracked map[string]bool
+	// isConverted reports whether git has converted the line endings of a tracked file for this computer.
+	isConverted func(name string) bool
 	// masked holds the variables for interpolation, with placeholders.
 	masked map[string]string
 	// withheld holds the input for each placeholder.
@@ -85,6 +87,7 @@ func (g *gitView) open(ctx context.Context) cli.ProjectOptionsFn {
 		if err != nil {
 			return err
 		}
+		g.isConverted = func(name string) bool { return syncdir.HasConvertedLineEndings(ctx, resolved(name)) }
 		g.maskVariables(o)
 		return cli.WithLoadOptions(g.watch)(o)
 	}

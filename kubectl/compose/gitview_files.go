@@ -1,7 +1,9 @@
 package compose
 
 import (
+	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -61,8 +63,31 @@ func (p *Project) readFile(file *localFile) ([]byte, error) {
 		g.found.Files[name] = file.executable
 	} else if !p.isSecretFile(file.path) && !syncdir.HasPrivateKey(content) {
 		g.committedFiles[names.ComposeFileKey(p.displayFilePath(*file))] = true
+		content = g.asCommitted(file.path, content)
 	}
 	return content, err
+}
+
+// asCommitted returns the content of a tracked file with the line endings that git stores, so that every checkout gives the same manifest.
+func (g *gitView) asCommitted(name string, content []byte) []byte {
+	crlf := []byte("\r\n")
+	if !bytes.Contains(content, crlf) || !g.isConverted(name) {
+		return content
+	}
+	return bytes.ReplaceAll(content, crlf, []byte("\n"))
+}
+
+// checkMounts rejects the mount of a tracked file that is missing from the working tree, which would be translated to an empty volume.
+func (g *gitView) checkMounts(p *Project) error {
+	for _, service := range p.ServiceNames() {
+		for _, b := range p.binds[service] {
+			_, err := os.Stat(b.Source)
+			if errors.Is(err, fs.ErrNotExist) && g.isTracked(b.Source) {
+				return fmt.Errorf("%s mounts %s, which git tracks but which does not exist: restore the file, or correct the compose file", service, g.relative(b.Source))
+			}
+		}
+	}
+	return nil
 }
 
 // isSecretFile reports whether the compose file lists a file under the key "secrets".

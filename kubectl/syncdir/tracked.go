@@ -24,5 +24,16 @@ func Tracked(ctx context.Context, dir string) (map[string]bool, error) {
 	return tracked, err
 }
 
+// HasConvertedLineEndings reports whether git stores a file with LF, and has checked it out with CRLF only because of this computer's
+// settings, such as core.autocrlf. It returns false if git fails.
+func HasConvertedLineEndings(ctx context.Context, file string) bool {
+	listed, err := git(ctx, filepath.Dir(file), nil, "ls-files", "-z", "--eol", "--", ":(literal)"+filepath.Base(file))
+	if err != nil || len(listed) == 0 {
+		return false
+	}
+	endings, _, _ := strings.Cut(listed[0], "\t")
+	return strings.HasPrefix(endings, "i/lf ") && strings.Contains(endings, "w/crlf") && !strings.Contains(endings, "eol=crlf")
+}
+
 // HasPrivateKey reports whether a file's content includes a private key in PEM format, or an age identity.
 func HasPrivateKey(content []byte) bool { return pemKey.Match(content) || ageIdentity.Match(content) }

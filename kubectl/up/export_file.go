@@ -106,6 +106,9 @@ func readGitManifest(file string) (gitManifest, error) {
 }
 
 func (m *gitManifest) decode(content []byte) error {
+	if before, _, found := strings.Cut("\n"+string(content), "\n<<<<<<< "); found {
+		return fmt.Errorf("it has a merge conflict in line %d", strings.Count(before, "\n")+1)
+	}
 	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))); ; {
 		document, err := documents.Read()
 		if errors.Is(err, io.EOF) {

@@ -134,6 +134,28 @@ func TestManifestIsUpToDateInACheckoutWithAnotherName(t *testing.T) {
 	c.wantExit(checkManifest, 1, "project: renamed")
 }
 
+func TestManifestHasTheLineEndingsThatGitStores(t *testing.T) {
+	c := newCheckout(t, map[string]string{
+		"compose.yaml":   "{name: shop, services: {web: {image: x, volumes: ['./conf:/conf:ro']}}}",
+		".gitattributes": "always eol=crlf\nstored -text\n", "conf/plain": "a\n", "conf/always": "a\r\n", "conf/stored": "a\r\n",
+	})
+	c.write(map[string]string{"conf/plain": "a\r\n"}) // As after a checkout with core.autocrlf.
+	c.wantExit(writeManifest, 0)
+	_, _, values := c.manifest()
+	want := map[string]string{"file.web.conf_plain": "a\n", "file.web.conf_always": "a\r\n", "file.web.conf_stored": "a\r\n"}
+	if diff := cmp.Diff(want, values); diff != "" {
+		t.Errorf("the ConfigMap differs (-want +got):\n%s", diff)
+	}
+}
+
+func TestManifestRejectsAMountedFileThatIsTrackedButMissing(t *testing.T) {
+	c := newCheckout(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, volumes: ['./app.conf:/app.conf:ro']}}}", "app.conf": "a"})
+	if err := os.Remove("app.conf"); err != nil {
+		t.Fatal(err)
+	}
+	c.wantExit(writeManifest, 1, "web mounts app.conf, which git tracks but which does not exist")
+}
+
 var uncommitted = map[string]string{
 	".env": "DB_USER=hush-user\nSHARED=same\n", "local.env": "EXTRA=hush-extra-${DB_USER}\nEMPTY=\n", "password.txt": "hush-password",
 	"conf/local.conf": "hush-local", "certs/ca.crt": "hush-ca", "license": "hush-license", "sub/.env": "INCLUDED=hush-included\n",
@@ -290,11 +312,12 @@ func TestManifestRejectsBadInputAndKeepsTheFile(t *testing.T) {
 	})
 	c.wantExit(writeManifest, 0)
 	before, _, _ := c.manifest()
-	c.write(map[string]string{"local.yaml": file})
+	c.write(map[string]string{"local.yaml": file, "merged.yaml": "kind: Environment\n<<<<<<< HEAD\n"})
 	t.Setenv("FLAGS", "--one --two")
 	for line, want := range map[string]string{
 		"manifest":                               "specify the manifest's file",
 		"manifest acme/shop -o yaml":             "specify the manifest's file",
+		"manifest -o merged.yaml":                "merge conflict in line 2",
 		"manifest -o other.yaml":                 "contains Service web",
 		"manifest -o compose.yaml":               "contains something else",
 		"manifest acme/other -o " + manifestFile: "is the manifest of acme/shop",
