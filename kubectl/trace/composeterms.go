@@ -15,8 +15,8 @@ import (
 // messages still contain the phrases.
 var composePhrases = []string{
 	"its ready check does not pass", "its health check does not pass",
-	`correct its field "ready", or raise withinSeconds`, "correct its healthcheck, or raise healthcheck.start_period",
-	"correct spec.runtime.ready, or raise its withinSeconds", "correct its healthcheck, or raise healthcheck.start_period",
+	`correct its field "ready", or raise withinSeconds`, "correct its healthcheck, or raise its timeout (for a slow check) or start_period (for a slow start)",
+	"correct spec.runtime.ready, or raise its withinSeconds", "correct its healthcheck, or raise its timeout (for a slow check) or start_period (for a slow start)",
 	"its readiness check", "its healthcheck",
 	"raise ready.timeoutSeconds", "raise healthcheck.timeout",
 	`set "once: true" or "restart: OnFailure". If it is a shell, set "terminal: true". `,

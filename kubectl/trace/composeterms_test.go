@@ -15,7 +15,7 @@ func TestAComposeProjectsFailuresNameItsKeys(t *testing.T) {
 	}}
 	for message, want := range map[string]string{
 		`its ready check does not pass (port 80): read its logs, correct its field "ready", or raise withinSeconds`: "its health check does not pass " +
-			"(port 80): read its logs, correct its healthcheck, or raise healthcheck.start_period",
+			"(port 80): read its logs, correct its healthcheck, or raise its timeout (for a slow check) or start_period (for a slow start)",
 		`set "memory: 128Mi" for db in spec.services, or "mem_limit: 128m" in its compose file`: `set "mem_limit: 128m" in its compose file`,
 		"Lower spec.size. Then retry":                              "Lower spec.size. Then retry",
 		"set spec.size.cpu (the plugin's --cpu) below the default": "set --cpu below the default",

@@ -8,7 +8,6 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -76,9 +75,6 @@ func (o *Options) buildImages(ctx context.Context) error {
 	}
 	if err := o.splitArguments(ctx, p); err != nil {
 		return err
-	}
-	if len(o.Arguments) == 1 && o.Name != "" && o.Name != p.Name && !strings.Contains(o.Name, "/") {
-		terminal.Sayf(o.Err, "Note: this project has no service %s, so that is taken as the environment's name. Its services are %s", o.Name, abbreviateList(p.Services()))
 	}
 	pl, err := (&inputReader{Options: o, role: &role{caller: o.Caller}}).read(ctx, p)
 	if err != nil {

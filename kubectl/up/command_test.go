@@ -138,6 +138,17 @@ func TestTheExampleOfPreviews(t *testing.T) {
 	}
 }
 
+func TestUpPointsOutAMisspelledService(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("compose.yaml", []byte("services: {front: {image: x}, shop-db: {image: x}}"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantClaim(t, "up fornt -n tenant-acme", "Did you mean the service front?", "name: fornt")
+	if out := wantClaim(t, "up shop -n tenant-acme"); strings.Contains(out, "Did you mean") {
+		t.Errorf("a prefix of a service's name gets a note:\n%s", out)
+	}
+}
+
 func TestComposeFileTakesPrecedenceOverADevContainer(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write := func(name, text string) {

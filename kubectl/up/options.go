@@ -1,10 +1,13 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
@@ -80,6 +83,9 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 	o.Services = o.Arguments
 	if !service {
 		o.Name, o.Services = o.Arguments[0], o.Arguments[1:]
+		if meant := similarService(p, o.Name); meant != "" {
+			terminal.Sayf(o.Err, "Note: %s is not a service of this project, so it is the environment's name. Did you mean the service %s?", o.Name, meant)
+		}
 	}
 	for _, name := range o.Services {
 		if !p.Has(name) {
@@ -87,6 +93,21 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 		}
 	}
 	return nil
+}
+
+// similarService returns the service of which word is probably a misspelling, or "". It ignores short words, which resemble too many others.
+func similarService(p *project.Project, word string) string {
+	if len(word) < 4 || word == p.Name {
+		return ""
+	}
+	// Use the rule by which cobra suggests commands, except that a mere prefix does not count.
+	services := &cobra.Command{SuggestionsMinimumDistance: 2}
+	for _, name := range p.Services() {
+		if name != word && len(name) <= len(word)+1 {
+			services.AddCommand(&cobra.Command{Use: name, Run: func(*cobra.Command, []string) {}})
+		}
+	}
+	return cmp.Or(services.SuggestionsFor(word)...)
 }
 
 // meansService reports whether an argument names a service rather than an environment. If the project and a service have the same name, the
