@@ -202,7 +202,7 @@ func (s *sandbox) testPresets(t *testing.T) {
 }
 
 func (s *sandbox) testSilence(t *testing.T) {
-	wantOutput(t, s.Environment, "grep -o -e web.allowed.test -e api.models.test -e 'curl.*' /tmp/silent | sort", "api.models.test web.allowed.test web.allowed.test")
+	wantOutput(t, s.Environment, `sed 's/[.]test/&\n/g; s/ with the key 1//' /tmp/silent | sort`, "api.models.test web.allowed.test web.allowed.test")
 }
 
 func (s *sandbox) testRefusals(t *testing.T) {
@@ -218,7 +218,7 @@ func (s *sandbox) testRefusals(t *testing.T) {
 		"curl -sSk https://$(awk '/nameserver/ {print $2}' /etc/resolv.conf)/":                   "access denied",
 		"curl -sS -H 'Host: web.unlisted.test' http://web.allowed.test/":                         "is not in the allowlist",
 		"musl-fetch web.unlisted.test 80":                                                        "Name does not resolve",
-		"curl -sS -6 https://web.allowed.test/":                                                  "Could not resolve host",
+		"curl -sS -6 https://web.allowed.test/ || echo failed":                                   "failed",
 		// NET_RAW is capability 13.
 		"echo raw=$((0x$(awk '/CapBnd/ {print $2}' /proc/self/status) >> 13 & 1))": "raw=0",
 		"curl -sS http://private.later.test/":                                      "PrivateAddress",

@@ -64,7 +64,9 @@ func serveHosts(t *testing.T, w *internet) string {
 	must(t, err)
 	certificate, err := ca.Server(append([]string{"*.allowed.test", "*.forge.test", "*.unlisted.test", "*.models.test", "*.later.test"}, presetHosts...)...)
 	must(t, err)
-	server := &http.Server{Handler: mux, TLSConfig: &tls.Config{Certificates: []tls.Certificate{certificate}}, ErrorLog: log.New(io.Discard, "", 0)}
+	// Name h2 here. Otherwise, if Serve starts before ServeTLS, the server offers HTTP/2 without having set it up.
+	settings := &tls.Config{Certificates: []tls.Certificate{certificate}, NextProtos: []string{"h2", "http/1.1"}}
+	server := &http.Server{Handler: mux, TLSConfig: settings, ErrorLog: log.New(io.Discard, "", 0)}
 	plain, secured := w.listen(80), w.listen(443)
 	go func() { _ = server.Serve(plain) }()
 	go func() { _ = server.ServeTLS(secured, "", "") }()
