@@ -82,6 +82,9 @@ func TestEditingAnAllowlistDoesNotChangeTheRelease(t *testing.T) {
 	if diff := cmp.Diff(before, l.release()); diff != "" {
 		t.Error(diff)
 	}
+	if got := l.status().Message; got != "waiting for the egress proxy" {
+		t.Errorf("the message is %q", got)
+	}
 	edit(t, l.in, boundary, proxyReports(steading.ReasonEgressProxyDown))
 	l.run().want(steading.EnvironmentRunning, false, placement, boundary, release).wantEgress(steading.ReasonEgressProxyDown, "")
 

@@ -69,7 +69,7 @@ func (c *composition) message() string {
 	case c.out.Ready && scheduled != "":
 		return scheduled
 	default:
-		return cmp.Or(pause, firstProblem(c.out.Conditions), scheduled, release.StaleMessage(c.env), c.out.Waiting(), c.workspace.Message())
+		return cmp.Or(pause, firstProblem(c.out.Conditions), scheduled, release.StaleMessage(c.env), c.egress.Waiting(c.out), c.out.Waiting(), c.workspace.Message())
 	}
 }
 

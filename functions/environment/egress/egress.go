@@ -204,6 +204,14 @@ func (r *Restriction) FollowsPower(out compose.Output) bool {
 	return !r.AwaitsProxy() && slices.ContainsFunc(r.Conditions(out), starting) && r.env.Boundary.GetCondition(xpv2.TypeReady).Status == "True"
 }
 
+// Waiting returns the status message while an unready environment waits for its existing proxy, or else "".
+func (r *Restriction) Waiting(out compose.Output) string {
+	if out.Ready || !r.FollowsPower(out) {
+		return ""
+	}
+	return "waiting for the egress proxy"
+}
+
 // SetStatus adds the allowlist and its refusals to the status.
 func (r *Restriction) SetStatus(st *steading.EnvironmentStatus) {
 	if list := r.Network().GetEgress(); list != nil && !r.env.OnMachine() {
