@@ -37,7 +37,7 @@ func TestAddRejectsInvalidEntriesWithARemedy(t *testing.T) {
 		"":                                "or a preset: alpine, cargo",
 		"pip":                             "or a preset: alpine, cargo",
 		"*":                               "a wildcard such as",
-		"*.com":                           "a wildcard such as",
+		"*.com":                           "anyone can register",
 		"a.*.example.com":                 "a wildcard such as",
 		strings.Repeat("a.", 200) + "com": "write a hostname",
 		"*.co.uk":                         "anyone can register",

@@ -119,17 +119,17 @@ func parseHost(entry string) (steading.AllowedHost, error) {
 	}
 	switch {
 	case isAddress(name), isAddress(entry):
-		return h, errors.New("an allowlist contains only hostnames; allow an IP address with --allow CIDR[:PORT]")
+		return h, errors.New("an allowlist contains only hostnames; allow an IP address in spec.network.allow, or with --allow CIDR[:PORT] of create and up")
 	case strings.Contains(entry, "/"):
 		return h, errors.New("write only the hostname, such as api.example.com, without scheme and path")
+	case len(name) <= maxName && coversPublicSuffix(name):
+		return h, errors.New("anyone can register a name below this domain; list your own domain")
 	case !hostname.MatchString(name), len(name) > maxName:
 		return h, fmt.Errorf("write a hostname such as api.example.com, a wildcard such as *.example.com, or a preset: %s", strings.Join(Presets(), ", "))
 	case hasPort && (portErr != nil || number == 0):
 		return h, errors.New("the port must be a number from 1 to 65535")
 	case wildcard && hasPort && !slices.Contains(webPorts, h.Ports[0]):
 		return h, errors.New("a wildcard supports only ports 80 and 443; list the host by its full name")
-	case coversPublicSuffix(name):
-		return h, errors.New("anyone can register a name below this domain; list your own domain")
 	}
 	return h, nil
 }

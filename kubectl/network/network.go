@@ -142,7 +142,7 @@ func showRefusals(s *terminal.Screen, status *steading.EgressStatus, command str
 	s.Block(terminal.Wrap, table)
 	if entries := allowlist.EntriesFor(status.Refusals...); len(entries) > 0 {
 		s.Gap()
-		s.Paragraph("Programs in the environment chose these names, so allow only those that you trust:")
+		s.Paragraph("Programs in the environment chose these names, so allow only those that you trust. For a port other than 80 and 443, write HOST:PORT.")
 		s.Block(func(text string, _ int) []string { return []string{text} }, terminal.Rows{{command + " --allow-host " + strings.Join(entries, ",")}})
 	}
 }
