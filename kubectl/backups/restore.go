@@ -3,6 +3,7 @@ package backups
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -126,11 +127,17 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 	if r == nil {
 		return nil, err
 	}
-	if r.Status.Phase == backupv1.Complete {
-		ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
-		defer cancel()
-		o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is restored", lines)
+	done := "the data is restored"
+	switch {
+	case r.Status.Phase == backupv1.Complete:
+	case slices.ContainsFunc(r.Status.Stores, func(s backupv1.StoreProgress) bool { return s.Errors != "" }):
+		done = "some statements have failed" // Wait in this case too, because the user's next command is likely to repair the database.
+	default:
+		return &r.Status, err
 	}
+	ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
+	defer cancel()
+	o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, done, lines)
 	return &r.Status, err
 }
 
