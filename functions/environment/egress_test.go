@@ -168,6 +168,18 @@ func TestEntriesBeyondTheTenantsLimitAreDroppedAndReported(t *testing.T) {
 	if hosts := l.boundary().Network.Egress.Hosts; len(hosts) > 0 {
 		t.Errorf("the Boundary has %+v", hosts)
 	}
+	l.wantEgress(steading.ReasonDestinationDenied, "--remove-host")
+}
+
+func TestAnAuditThatTheTenantOverridesIsReported(t *testing.T) {
+	l := restricted(t, func(s *steading.EnvironmentSpec) {
+		s.Network = allowing()
+		s.Network.Egress.Mode = steading.EgressAudit
+	})
+	l.wantEgress(steading.ReasonAuditing, "")
+	edit(t, l.in, placement, requireAllowlist)
+	edit(t, l.run().in, boundary, proxyReports(""))
+	l.run().wantEgress(steading.ReasonEnforcing, "the mode Audit has no effect")
 }
 
 func TestAnEnvironmentWithDockerStopsOnlyIfItsTenantRequiresARestriction(t *testing.T) {

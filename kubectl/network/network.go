@@ -47,7 +47,22 @@ func (o *Options) Run(ctx context.Context) error {
 	if err := o.Report(e, "configured"); err != nil {
 		return err
 	}
-	return o.Await(ctx, e, inEffect, (*trace.Chain).Failed)
+	if err := o.Await(ctx, e, inEffect, (*trace.Chain).Failed); err != nil || o.Mode != string(steading.EgressAudit) {
+		return err
+	}
+	e, err = client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
+	if err == nil && overridden(e) != "" {
+		terminal.Sayf(o.Err, "Warning: %s.", overridden(e))
+	}
+	return err
+}
+
+// overridden returns the reason why the Tenant overrides the claim's mode, or "".
+func overridden(e *steading.Environment) string {
+	if c := e.Status.GetCondition(steading.ConditionEgressReady); c.Reason == steading.ReasonEnforcing {
+		return c.Message
+	}
+	return ""
 }
 
 // write edits the claim's allowlist. After a conflict it reads the claim again, so that it does not restore a host that was just removed.
@@ -116,7 +131,7 @@ func (o *Options) show(e *steading.Environment) error {
 			summary.Add("Credential", fmt.Sprintf("%s gets the key %s of Secret %s", h.Name, c.SecretKeyRef.Key, c.SecretKeyRef.Name))
 		}
 	}
-	if c := e.Status.GetCondition(steading.ConditionEgressReady); trace.Fails(c) {
+	if c := e.Status.GetCondition(steading.ConditionEgressReady); trace.Fails(c) || overridden(e) != "" {
 		summary.Add("Problem", c.Message)
 	}
 	s.Block(terminal.Wrap, summary)

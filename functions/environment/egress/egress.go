@@ -173,7 +173,8 @@ func (r *Restriction) Conditions(out compose.Output) []xpv2.Condition {
 	case boundary.Object == nil:
 		return nil
 	case len(r.rules.Denied) > 0:
-		c = compose.False(t, steading.ReasonDestinationDenied, r.rules.Message())
+		c = compose.False(t, steading.ReasonDestinationDenied, fmt.Sprintf("%s. To remove a host or a preset, run kubectl steading network %s/%s --remove-host NAME",
+			r.rules.Message(), r.env.ID.Tenant, r.env.ID.Environment))
 	case r.unlisted != "":
 		c = compose.False(t, steading.ReasonDestinationDenied, fmt.Sprintf("the host of spec.repository is not in the allowlist: "+
 			"add it to spec.network.egress, for example with kubectl steading network %s/%s --allow-host %s", r.env.ID.Tenant, r.env.ID.Environment, r.unlisted))
@@ -187,6 +188,8 @@ func (r *Restriction) Conditions(out compose.Output) []xpv2.Condition {
 		c = compose.False(t, xpv2.ConditionReason(o.Reason), o.Message)
 	case list.Mode == steading.EgressAudit:
 		c = compose.True(t, steading.ReasonAuditing, "unlisted hosts are allowed, and recorded in status.egress.refusals")
+	case cmp.Or(r.env.Spec.Network.GetEgress(), list).Mode == steading.EgressAudit && !r.env.Planned():
+		c = compose.True(t, steading.ReasonEnforcing, "the mode Audit has no effect, because the Tenant requires an enforced allowlist")
 	default:
 		c = compose.True(t, steading.ReasonEnforcing, "")
 	}
