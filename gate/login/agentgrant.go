@@ -158,7 +158,7 @@ func (l *Login) checkPrintable(s session, tenant string, seconds int64) (time.Ti
 	case !s.invited() && s.left() < -tokenLife: // The identity provider's confirmation is older than any valid API token.
 		return time.Time{}, errSessionEnded
 	case seconds < 60 || seconds > int64(longest.Seconds()):
-		return time.Time{}, signinproto.RefusedError(fmt.Sprintf("the token's lifetime is out of range: choose between 1m and %.0fh", longest.Hours()))
+		return time.Time{}, signinproto.RefusedError(fmt.Sprintf("the token's lifetime is out of range: choose between 1m and %dd", longest/(24*time.Hour)))
 	}
 	ends := time.Now().Add(time.Duration(seconds) * time.Second).Truncate(time.Second)
 	if a := l.platform.Account(s.User); a != nil && forCI(a) && ends.After(a.Spec.Invitation.ExpiresAt.Time) {

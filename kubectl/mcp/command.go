@@ -50,8 +50,11 @@ With --print-token, the command instead prints a bearer token for the platform's
 				return terminal.UsageError("--max-environments cannot be negative")
 			}
 			life := steading.Period(validFor).Duration()
-			if life <= 0 || cmd.Flags().Changed("valid-for") && !printToken {
-				return terminal.UsageError("--valid-for needs --print-token, and a period such as 12h or 30d")
+			if life <= 0 {
+				return terminal.UsageError("write --valid-for as a period such as 12h or 30d")
+			}
+			if cmd.Flags().Changed("valid-for") && !printToken {
+				return terminal.UsageError("--valid-for needs --print-token")
 			}
 			if o.Agent == "" {
 				if o.Agent, err = os.Getwd(); err != nil {

@@ -78,6 +78,15 @@ func TestASingleEnvironmentHasNoToolsThatCreateOrDelete(t *testing.T) {
 	}
 }
 
+func TestAnAgentCannotCreateInAnotherTenant(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const create = `{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "create_environment", "arguments": {"name": "globex/box", "image": "node:22"}}}`
+		if w := newReplica(t, "/mcp").post(strings.NewReader(create)); !strings.Contains(w.Body.String(), "where TENANT is acme") {
+			t.Errorf("the call has returned %s", w.Body)
+		}
+	})
+}
+
 // endless is a reader that counts its bytes, and never ends.
 type endless int
 
@@ -118,7 +127,10 @@ func TestARevocationCancelsTheCallsOfASession(t *testing.T) {
 		var calls sync.WaitGroup
 		for range maxSessionRequests {
 			calls.Go(func() {
-				r.post(strings.NewReader(`{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "list_environments", "arguments": {}}}`))
+				w := r.post(strings.NewReader(`{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "list_environments", "arguments": {}}}`))
+				if !strings.Contains(w.Body.String(), "your session was revoked") {
+					t.Errorf("the call has returned %s", w.Body)
+				}
 			})
 		}
 		time.Sleep(2 * linger)

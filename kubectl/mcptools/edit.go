@@ -64,7 +64,7 @@ func (in editInput) apply(text string) (string, error) {
 	case in.Old == "":
 		return "", errors.New("the argument \"old\" is empty: use write_file to write or append")
 	case n == 0:
-		return "", errors.New("the text in \"old\" does not occur in the file: read the file, and copy the text exactly, including whitespace")
+		return "", errors.New("the text in \"old\" does not occur in the file: read the file, and copy the text exactly, including whitespace and line endings")
 	case n > 1 && !in.All:
 		return "", fmt.Errorf("the text in \"old\" occurs %d times: include the surrounding lines, or set \"all\" to true", n)
 	case len(text)+n*(len(in.New)-len(in.Old)) > maxEdit:

@@ -137,7 +137,7 @@ func (f failureError) Error() string {
 		why = f.Cause.Reason + ": " + f.Cause.Message
 	}
 	if f.Refused() {
-		return fmt.Sprintf("environment %s/%s was refused: %s", f.Tenant, f.Name, why)
+		return fmt.Sprintf("environment %s/%s was refused: %s. Only your user can change the size and the network rules of your environments", f.Tenant, f.Name, why)
 	}
 	return fmt.Sprintf("environment %s/%s has failed: %s. The environment is kept, so you can call read_logs for details", f.Tenant, f.Name, why)
 }

@@ -25,14 +25,14 @@ const maxRead = 48 << 10
 
 type location struct {
 	containerInput
-	Path string `json:"path" jsonschema:"An absolute path, or a path relative to the default working directory."`
+	Path string `json:"path" jsonschema:"An absolute path, or a path relative to the default working directory. ~ and variables are not expanded."`
 }
 
 // withFiles passes an SFTP session and the absolute path to the callback. The session is not cached, because an open session counts as use
 // of the environment.
 func (s *Server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
-	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
-		return errors.New("~ is not expanded: use the absolute path of the home directory, which is in $HOME")
+	if first, _, _ := strings.Cut(at.Path, "/"); slices.Contains([]string{"~", "$HOME", "${HOME}"}, first) {
+		return fmt.Errorf("%s is not expanded: use the absolute path of the home directory, which run_command prints for echo $HOME", first)
 	}
 	_, conn, err := s.enter(ctx, at.containerInput)
 	if err != nil {

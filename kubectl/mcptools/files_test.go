@@ -25,3 +25,12 @@ func TestFileReadInChunksIsComplete(t *testing.T) {
 		}
 	}
 }
+
+func TestAPathThatNeedsAShellIsRejected(t *testing.T) {
+	for _, path := range []string{"~", "~/a", "$HOME/a", "${HOME}/a"} {
+		_, err := new(Server).writeFile(t.Context(), writeInput{location: location{Path: path}})
+		if err == nil || !strings.Contains(err.Error(), "is not expanded") {
+			t.Errorf("%s gives %v", path, err)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -149,7 +150,7 @@ func (s *Server) addTools(to *sdk.Server) {
 	add(to, "stop_command", destroys, s.stopCommand, "Terminate a command and the processes that it started.")
 	add(to, "read_file", reads, s.readFile, fmt.Sprintf("Read up to %d KiB of a file, or list a directory.", maxRead>>10))
 	add(to, "write_file", destroys, s.writeFile, "Write a file, and create its parent directories. "+
-		"Write files that you want to keep below $HOME or into a volume, because a stop discards all others.")
+		"Write files that you want to keep below the home directory or into a volume, because a stop discards all others.")
 	add(to, "edit_file", destroys, s.editFile, "Replace text that occurs exactly once in a file. If the argument \"all\" is true, replace every occurrence.")
 	add(to, "read_logs", reads, s.readLogs, "Read the end of the log of an environment's main container, or of one of its services or components.")
 	if s.Hosted != nil {
@@ -171,6 +172,9 @@ func add[In, Out any](to *sdk.Server, name string, hints sdk.ToolAnnotations, do
 		}
 		var warned warnings
 		out, err := do(client.WithWarnings(ctx, warned.add), in)
+		if err != nil && errors.Is(context.Cause(ctx), errClosed) {
+			err = errClosed
+		}
 		if err != nil {
 			return nil, out, err
 		}
@@ -217,16 +221,18 @@ func reportProgress(ctx context.Context, session *sdk.ServerSession, token any) 
 	}
 }
 
+var errClosed = errors.New("the call was canceled, because your session was revoked or closed: ask your user to connect you again")
+
 // cancelOnClose returns middleware that cancels running calls when the server is closed. The SDK would otherwise wait for them.
 func cancelOnClose(closed <-chan struct{}) sdk.Middleware {
 	return func(next sdk.MethodHandler) sdk.MethodHandler {
 		return func(ctx context.Context, method string, request sdk.Request) (sdk.Result, error) {
-			ctx, cancel := context.WithCancel(ctx)
-			defer cancel()
+			ctx, cancel := context.WithCancelCause(ctx)
+			defer cancel(nil)
 			go func() {
 				select {
 				case <-closed:
-					cancel()
+					cancel(errClosed)
 				case <-ctx.Done():
 				}
 			}()
