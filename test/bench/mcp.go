@@ -140,7 +140,8 @@ func (b *mcpBench) compare(ctx context.Context, f *figures.MCP) error {
 	return nil
 }
 
-// crowd lets all agents write, edit and read a file, and run a command with long output, at the same time.
+// crowd lets all agents write, edit and read a file, and run a command with long output, at the same time. The agents send their first
+// call one after another, because provider-runtime issues the first API tokens of new sessions sequentially.
 func (b *mcpBench) crowd(ctx context.Context, f *figures.MCP) (err error) {
 	say("connecting %d agents", f.Agents)
 	agents := make([]*mcp.ClientSession, f.Agents)
@@ -150,6 +151,9 @@ func (b *mcpBench) crowd(ctx context.Context, f *figures.MCP) (err error) {
 			return err
 		}
 		defer agents[i].Close() //nolint:errcheck // The server keeps no session.
+		if err := callTool(ctx, agents[i], "run_command", harness.Arguments{"command": "true"}); err != nil {
+			return err
+		}
 	}
 	var group errgroup.Group
 	for i, agent := range agents {
