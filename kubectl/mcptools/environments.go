@@ -99,7 +99,8 @@ func (s *Server) setState(ctx context.Context, in target, state steading.Environ
 	if err != nil {
 		return environment{}, err
 	}
-	if e, err = s.change(ctx, e, state); err != nil {
+	e, err = s.change(ctx, e, state)
+	if err != nil {
 		return environment{}, err
 	}
 	return s.describe(e), nil
@@ -154,7 +155,8 @@ func (s *Server) await(ctx context.Context, e *steading.Environment, succeeded, 
 			outcome = kerrors.NewNotFound(client.Environments.GroupResource(), e.Name)
 			return true
 		}
-		switch e = now; {
+		e = now
+		switch {
 		case c.Behind:
 			return false
 		case succeeded(c):
