@@ -4,73 +4,41 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/cel-go/cel"
-	"github.com/google/cel-go/common/types"
+	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
+	fluxv1 "github.com/fluxcd/pkg/apis/kustomize"
+	"github.com/fluxcd/pkg/runtime/cel"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 )
 
-// A fluxCheck is an entry of a Flux Kustomization's healthCheckExprs.
-type fluxCheck struct {
-	Kind       string `json:"kind"`
-	InProgress string `json:"inProgress"`
-	Failed     string `json:"failed"`
-	Current    string `json:"current"`
-}
-
 // fluxChecks returns the health checks that cluster/flux ships.
-func fluxChecks(t *testing.T) []fluxCheck {
+func fluxChecks(t *testing.T) []fluxv1.CustomHealthCheck {
 	t.Helper()
 	var kustomization struct {
 		Spec struct {
-			Checks []fluxCheck `json:"healthCheckExprs"`
+			Checks []fluxv1.CustomHealthCheck `json:"healthCheckExprs"`
 		} `json:"spec"`
 	}
 	read(t, "../../cluster/flux/claims.yaml", &kustomization)
 	return kustomization.Spec.Checks
 }
 
-// fluxStatus returns a claim's status under Flux with the given checks. It follows Flux's RFC 0009, and uses the same CEL library. An
-// expression that cannot be evaluated gives the status Unknown, for which Flux keeps waiting.
-func fluxStatus(t *testing.T, checks []fluxCheck, claim *unstructured.Unstructured) status.Status {
+// fluxStatus returns a claim's status from Flux's own evaluator. An expression that cannot be evaluated gives the status Unknown, for which
+// Flux keeps waiting.
+func fluxStatus(t *testing.T, checks []fluxv1.CustomHealthCheck, claim *unstructured.Unstructured) status.Status {
 	t.Helper()
-	if observed, found, _ := unstructured.NestedInt64(claim.Object, "status", "observedGeneration"); found && observed != claim.GetGeneration() {
-		return status.InProgressStatus
-	}
-	i := slices.IndexFunc(checks, func(c fluxCheck) bool { return c.Kind == claim.GetKind() })
+	i := slices.IndexFunc(checks, func(c fluxv1.CustomHealthCheck) bool { return c.Kind == claim.GetKind() })
 	if i < 0 {
 		t.Fatalf("there is no health check for the kind %s", claim.GetKind())
 	}
-	results := []status.Status{status.InProgressStatus, status.FailedStatus, status.CurrentStatus}
-	for j, expression := range []string{checks[i].InProgress, checks[i].Failed, checks[i].Current} {
-		if expression == "" {
-			continue
-		}
-		switch value, _, err := compile(t, expression).Eval(claim.Object); {
-		case err != nil:
-			return status.UnknownStatus
-		case value == types.True:
-			return results[j]
-		}
-	}
-	return status.InProgressStatus
-}
-
-func compile(t *testing.T, expression string) cel.Program {
-	t.Helper()
-	env, err := cel.NewEnv()
+	evaluator, err := cel.NewStatusEvaluator(&checks[i].HealthCheckExpressions)
 	if err != nil {
 		t.Fatal(err)
 	}
-	parsed, issues := env.Parse(expression)
-	if issues.Err() != nil {
-		t.Fatal(issues.Err())
-	}
-	program, err := env.Program(parsed)
+	result, err := evaluator.Evaluate(t.Context(), claim)
 	if err != nil {
-		t.Fatal(err)
+		return status.UnknownStatus
 	}
-	return program
+	return result.Status
 }
 
 func TestFluxWaitsUntilAClaimRunsItsCurrentSpec(t *testing.T) {
