@@ -328,7 +328,7 @@ func (s *sandbox) testBackups(t *testing.T) {
 	s.wantProxyReplicas(t, 0)
 
 	clone := backups.ClaimOf(t, export)
-	clone.Name = "clone"
+	clone.Name, clone.Spec.State = "clone", steading.StateRunning // The backup has the claim of a stopped environment.
 	d.Run(t, clone, backupv1.Complete)
 	suite.WaitFor(t, clone, "ready", harness.Ready)
 	wantIn(t, "boxed-clone", deployment(clone), "cat ~/notes; curl -sS http://s3.store.test:9000/", "saved\ncurl: (6) Could not resolve host")
