@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"strings"
 
 	"k8s.io/client-go/rest"
@@ -50,8 +51,8 @@ func StartWithoutNode(ctx context.Context, progress func(string), files string) 
 			coreDNS, err := p.readAddons("coredns")
 			return errors.Join(err, p.Apply(ctx, coreDNS...))
 		},
-		func(context.Context) error {
-			settings, err = p.writeNodeFiles(files)
+		func(ctx context.Context) error {
+			settings, err = p.writeNodeFiles(ctx, files)
 			return err
 		},
 	)
@@ -63,7 +64,7 @@ func StartWithoutNode(ctx context.Context, progress func(string), files string) 
 
 const settingsFile = "settings.json"
 
-func (p *Plane) writeNodeFiles(dir string) (*NodeSettings, error) {
+func (p *Plane) writeNodeFiles(ctx context.Context, dir string) (*NodeSettings, error) {
 	key, err := keyPEM(p.ca.key.(*ecdsa.PrivateKey)) //nolint:forcetypeassert // newAuthority creates no other kind of key.
 	if err != nil {
 		return nil, err
@@ -75,8 +76,7 @@ func (p *Plane) writeNodeFiles(dir string) (*NodeSettings, error) {
 	}
 	err = writePrivate(dir+"/"+settingsFile, content)
 	for _, tool := range []Tool{Kubelet, KubeProxy} {
-		binary, readErr := os.ReadFile(p.tools.Path(tool))
-		err = errors.Join(err, readErr, writePrivate(dir+"/"+string(tool), binary))
+		err = errors.Join(err, exec.CommandContext(ctx, "cp", p.tools.Path(tool), dir).Run())
 	}
 	return settings, err
 }

@@ -53,7 +53,7 @@ type sandbox struct {
 
 // TestAllowlists runs real clients behind an allowlist, which kube-network-policies enforces. The node has no route to the real internet.
 // The simulated internet's network is not public, so each listed host names it in the field "at".
-func TestAllowlists(t *testing.T) {
+func TestAllowlists(t *testing.T) { //nolint:tparallel // It changes the settings of the platform, which all tests share.
 	beginLong(t)
 	image := pushClients(t)
 	s := &sandbox{internet: startInternet(t), busybox: suite.Registry.Host() + "/local/busybox:1"}

@@ -50,7 +50,7 @@ func withoutRawSockets(containers []corev1.Container) []corev1.Container {
 		security := cmp.Or(all[i].SecurityContext.DeepCopy(), &corev1.SecurityContext{})
 		security.Capabilities = cmp.Or(security.Capabilities, &corev1.Capabilities{})
 		if dropped := security.Capabilities.Drop; !slices.Contains(dropped, "ALL") && !slices.Contains(dropped, "NET_RAW") {
-			security.Capabilities.Drop = append(dropped, "NET_RAW")
+			security.Capabilities.Drop = append(security.Capabilities.Drop, "NET_RAW")
 		}
 		all[i].SecurityContext = security
 	}
