@@ -1,13 +1,10 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
@@ -100,14 +97,23 @@ func similarService(p *project.Project, word string) string {
 	if len(word) < 4 || word == p.Name {
 		return ""
 	}
-	// Use the rule by which cobra suggests commands, except that a mere prefix does not count.
-	services := &cobra.Command{SuggestionsMinimumDistance: 2}
-	for _, name := range p.Services() {
-		if name != word && len(name) <= len(word)+1 {
-			services.AddCommand(&cobra.Command{Use: name, Run: func(*cobra.Command, []string) {}})
+	for _, name := range slices.Sorted(slices.Values(p.Services())) {
+		if differsByOneTypo(name, word) {
+			return name
 		}
 	}
-	return cmp.Or(services.SuggestionsFor(word)...)
+	return ""
+}
+
+// differsByOneTypo reports whether b is a with one character added, removed or replaced, or with two adjacent characters swapped.
+func differsByOneTypo(a, b string) bool {
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return max(len(a), len(b)) == 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
 }
 
 // meansService reports whether an argument names a service rather than an environment. If the project and a service have the same name, the
