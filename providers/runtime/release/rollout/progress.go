@@ -76,6 +76,10 @@ func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (
 	if i := slices.IndexFunc(w.stopped, w.stopping); i >= 0 && waiting == "" {
 		return Progress{Reason: steading.ReasonRollingOut, Message: "stopping service " + w.stopped[i]}, nil
 	}
+	var recheck time.Duration
+	if waiting == "" {
+		waiting, recheck = w.unsteady(now)
+	}
 	if waiting == "" {
 		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts()), FullStarts: w.fullStarts()}, nil
 	}
@@ -87,7 +91,7 @@ func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (
 			return r, nil
 		}
 	}
-	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, nil
+	return Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: recheck}, nil
 }
 
 // waiting returns a message that names the first unfinished workload, or "". The message omits replica counts, because each change of the
@@ -100,7 +104,7 @@ func (w Workloads) waiting() (string, error) {
 			continue
 		}
 		if w.exhausted(&w.deployments[i]) {
-			return "starting service " + w.deployments[i].Labels[names.LabelService], nil
+			return rollingOut(&w.deployments[i]), nil
 		}
 		if !w.finished(&w.deployments[i]) && !w.needsStopped(&w.deployments[i]) {
 			objs = append(objs, &w.deployments[i])
@@ -119,15 +123,19 @@ func (w Workloads) waiting() (string, error) {
 		if err != nil {
 			return "", errors.Wrapf(err, "cannot read the status of %s", obj.GetName())
 		}
-		switch service := obj.GetLabels()[names.LabelService]; {
-		case result.Status == status.CurrentStatus:
-		case service != "":
-			return "starting service " + service, nil
-		default:
-			return fmt.Sprintf("%s %s is rolling out", obj.GetObjectKind().GroupVersionKind().Kind, obj.GetName()), nil
+		if result.Status != status.CurrentStatus {
+			return rollingOut(obj), nil
 		}
 	}
 	return "", nil
+}
+
+// rollingOut returns the message for an unfinished workload.
+func rollingOut(obj client.Object) string {
+	if service := obj.GetLabels()[names.LabelService]; service != "" {
+		return "starting service " + service
+	}
+	return fmt.Sprintf("%s %s is rolling out", obj.GetObjectKind().GroupVersionKind().Kind, obj.GetName())
 }
 
 // stackQuotaGrace is how long the quota may reject a pod of an environment with services before that counts as a failure. A new service
