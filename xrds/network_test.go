@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"sigs.k8s.io/yaml"
+	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
 func TestAllowlistsThatCannotBeEnforcedAreRejected(t *testing.T) {
@@ -16,13 +16,15 @@ func TestAllowlistsThatCannotBeEnforcedAreRejected(t *testing.T) {
 	hosts := func(list string) string { return "network: {isolated: true, egress: {hosts: [" + list + "]}}" }
 	all := checkers(t)
 	for _, tc := range []struct{ kind, spec, want string }{
-		{"Environment", "type: runtime, " + hosts("{name: '*.a.example'}, {name: b.example, ports: [22], at: [10.0.0.0/8], "+secret+"}"), ""},
+		{"Environment", "type: runtime, " + hosts("{name: '*.a.example'}, {name: b.example, ports: [22, 443], at: [10.0.0.0/8], "+secret+"}"), ""},
 		{"Environment", "type: runtime, network: {egress: {}}", "set 'isolated: true'"},
 		{"Environment", "type: runtime, docker: {enabled: true}, " + hosts(""), "docker is privileged"},
 		{"Environment", "type: runtime, " + hosts("{name: 10.0.8.7}"), "an IP address belongs in network.allow"},
 		{"Environment", "type: runtime, " + hosts("{name: '*.com'}"), "write a hostname"},
 		{"Environment", "type: runtime, " + hosts("{name: '*.a.example', ports: [22]}"), "only ports 80 and 443"},
 		{"Environment", "type: runtime, " + hosts("{name: '*.a.example', "+secret+"}"), "cannot be sent to a wildcard"},
+		{"Environment", "type: runtime, " + hosts("{name: a.example, ports: [80], "+secret+"}"), "only to HTTPS requests"},
+		{"Environment", "type: runtime, " + hosts("{name: a.example, credential: {secretKeyRef: {name: a, key: b}, header: Host}}"), "HTTP itself uses this header"},
 		{"Tenant", "network: {required: true, default: {isolated: true, egress: {}}, limit: {presets: [npm]}}", ""},
 		{"Tenant", "network: {default: {}}", "must restrict the network"},
 		{"Tenant", "network: {default: {isolated: true}, limit: {}}", "set 'required: true'"},

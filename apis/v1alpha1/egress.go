@@ -42,7 +42,7 @@ const (
 type EgressPreset string
 
 // An AllowedHost is an entry of an allowlist.
-//
+// +kubebuilder:validation:XValidation:rule="!has(self.credential) || !has(self.ports) || size(self.ports) == 0 || self.ports.exists(p, p != 22 && p != 80)",message="a credential is added only to HTTPS requests; list the host's HTTPS port, such as 443"
 // +kubebuilder:validation:XValidation:rule="!self.name.startsWith('*') || !has(self.ports) || self.ports.all(p, p == 80 || p == 443)",message="a wildcard supports only ports 80 and 443, because other protocols do not send a hostname; list each host by its full name"
 // +kubebuilder:validation:XValidation:rule="!self.name.startsWith('*') || !has(self.credential)",message="a credential cannot be sent to a wildcard; list each host by its full name"
 type AllowedHost struct {
@@ -82,7 +82,7 @@ type AllowedHost struct {
 
 // A HostCredential is a secret value that the proxy sends in an HTTP header. By default, the header is "Authorization: Bearer VALUE". It
 // replaces any header of the same name in the request.
-//
+// +kubebuilder:validation:XValidation:rule="!has(self.header) || !self.header.matches('^(?i:host|connection|content-length|transfer-encoding|upgrade)$')",message="HTTP itself uses this header; name the header in which the host expects its key, such as x-api-key"
 // +kubebuilder:validation:XValidation:rule="!(has(self.header) && has(self.username))",message="set either header or username"
 type HostCredential struct {
 	// SecretKeyRef names the key of a Secret in the tenant's namespace. A changed Secret takes effect without a restart.

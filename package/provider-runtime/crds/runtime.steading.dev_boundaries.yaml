@@ -409,6 +409,10 @@ spec:
                                   - secretKeyRef
                                   type: object
                                   x-kubernetes-validations:
+                                  - message: HTTP itself uses this header; name the
+                                      header in which the host expects its key, such
+                                      as x-api-key
+                                    rule: '!has(self.header) || !self.header.matches(''^(?i:host|connection|content-length|transfer-encoding|upgrade)$'')'
                                   - message: set either header or username
                                     rule: '!(has(self.header) && has(self.username))'
                                 inspect:
@@ -443,6 +447,11 @@ spec:
                               - name
                               type: object
                               x-kubernetes-validations:
+                              - message: a credential is added only to HTTPS requests;
+                                  list the host's HTTPS port, such as 443
+                                rule: '!has(self.credential) || !has(self.ports) ||
+                                  size(self.ports) == 0 || self.ports.exists(p, p
+                                  != 22 && p != 80)'
                               - message: a wildcard supports only ports 80 and 443,
                                   because other protocols do not send a hostname;
                                   list each host by its full name
@@ -637,6 +646,9 @@ spec:
                               - secretKeyRef
                               type: object
                               x-kubernetes-validations:
+                              - message: HTTP itself uses this header; name the header
+                                  in which the host expects its key, such as x-api-key
+                                rule: '!has(self.header) || !self.header.matches(''^(?i:host|connection|content-length|transfer-encoding|upgrade)$'')'
                               - message: set either header or username
                                 rule: '!(has(self.header) && has(self.username))'
                             inspect:
@@ -671,6 +683,10 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
+                          - message: a credential is added only to HTTPS requests;
+                              list the host's HTTPS port, such as 443
+                            rule: '!has(self.credential) || !has(self.ports) || size(self.ports)
+                              == 0 || self.ports.exists(p, p != 22 && p != 80)'
                           - message: a wildcard supports only ports 80 and 443, because
                               other protocols do not send a hostname; list each host
                               by its full name
