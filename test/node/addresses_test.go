@@ -56,16 +56,22 @@ func behindTheLogin(e *steading.Environment) {
 // testLoginAndWaking tests sign-in, and starting an idle environment with a request, at a URL of the platform that make up creates.
 func testLoginAndWaking(t *testing.T) {
 	a := newAddress(t, behindTheLogin)
+	a.visit(t)
+	t.Run("there is no side door", a.noSideDoor)
+	t.Run("the gate serves metrics", gateServesMetrics)
+	t.Run("an eviction of the gate fails no request", a.outlivesAnEviction)
+	t.Run("requests wake it once", a.wakes)
+}
+
+// visit signs in at the URL of the platform's own ingress.
+func (a *address) visit(t *testing.T) {
+	t.Helper()
 	a.awaitGate(t)
 	a.url = a.e.Status.URL
 	parsed, err := url.Parse(a.url)
 	must(t, err)
 	a.Visitor = harness.NewVisitor(net.JoinHostPort("127.0.0.1", parsed.Port()))
 	a.logIn(t)
-	t.Run("there is no side door", a.noSideDoor)
-	t.Run("the gate serves metrics", gateServesMetrics)
-	t.Run("an eviction of the gate fails no request", a.outlivesAnEviction)
-	t.Run("requests wake it once", a.wakes)
 }
 
 func (a *address) awaitGate(t *testing.T) {

@@ -70,6 +70,7 @@ func TestAllowlists(t *testing.T) { //nolint:tparallel // It changes the setting
 			t.Run("jobs are restricted", s.testRunners)
 			t.Run("a tenant requires it", s.testTenant)
 			t.Run("a tenant's cluster", s.testContext)
+			t.Run("a request wakes it", testWakingBehindAProxy)
 		},
 	})
 }
@@ -333,6 +334,16 @@ func (s *sandbox) testBackups(t *testing.T) {
 	suite.WaitFor(t, clone, "ready", harness.Ready)
 	wantIn(t, "boxed-clone", deployment(clone), "cat ~/notes; curl -sS http://s3.store.test:9000/", "saved\ncurl: (6) Could not resolve host")
 	suite.Delete(t, clone)
+}
+
+func testWakingBehindAProxy(t *testing.T) {
+	a := newAddress(t, func(e *steading.Environment) {
+		behindTheLogin(e)
+		e.Spec.Network = allowing(onInternet("web.allowed.test"))
+	})
+	a.visit(t)
+	a.wakes(t)
+	wantIn(t, "link-shop", deployment(a.e), "wget -qO- http://web.allowed.test/; wget -qO- http://unlisted.test/", "web.allowed.test\nwget: bad address")
 }
 
 func (s *sandbox) wantProxyReplicas(t *testing.T, replicas int32) {
