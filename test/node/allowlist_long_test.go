@@ -343,7 +343,7 @@ func testWakingBehindAProxy(t *testing.T) {
 	})
 	a.visit(t)
 	a.wakes(t)
-	wantIn(t, "link-shop", deployment(a.e), "wget -qO- http://web.allowed.test/; wget -qO- http://unlisted.test/", "web.allowed.test\nwget: bad address")
+	wantIn(t, "link-shop", deployment(a.e), "wget -qO- http://web.allowed.test/; echo; wget -qO- http://unlisted.test/", "web.allowed.test\nwget: bad address")
 }
 
 func (s *sandbox) wantProxyReplicas(t *testing.T, replicas int32) {
