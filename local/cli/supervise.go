@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path/filepath"
 	"strconv"
 	"sync"
 	"time"
@@ -154,13 +155,14 @@ func (s *supervisor) serve(ctx context.Context) error {
 }
 
 func (s *supervisor) stop() error {
-	p := s.running()
-	if p == nil {
-		return nil
+	// The logs of a platform that has not started are kept.
+	var err error
+	files := filepath.Join(s.state.plane(), "node")
+	if p := s.running(); p != nil {
+		err, files = p.Stop(), s.state.platform()
 	}
-	err := p.Stop()
 	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // Remove the files here: the down command runs without sudo's privileges.
-		err = errors.Join(err, os.RemoveAll(s.state.platform()))
+		err = errors.Join(err, os.RemoveAll(files))
 	}
 	return err
 }

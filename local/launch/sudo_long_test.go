@@ -28,6 +28,10 @@ func TestMakeUpUsesSudoAfterConfirmation(t *testing.T) {
 	ada.types("mkdir -p ~/.cache/steading && ln -s " + tools + " ~/.cache/steading/tools")
 	t.Cleanup(func() { ada.types("make down") })
 
+	// A start that is interrupted after containerd has created its files.
+	const created = "test -d ~/.cache/steading/planes/steading/platform/plane/node/containerd/root"
+	ada.types("make up NODE=containerd & until "+created+"; do kill -0 $! || exit 1; sleep 0.2; done; make down && wait", "The platform steading is stopped")
+
 	up := ada.types("echo y | script -qec 'make up' "+os.DevNull,
 		"Use sudo? [Y/n]", "Pods run in real containers on this machine", "The first example is running at")
 	t.Log(up)
