@@ -39,7 +39,7 @@ func proxyExports(registry string) []string {
 	if !usesProxy() {
 		return nil
 	}
-	direct := []string{"localhost", localDomain}
+	direct := []string{"localhost", "127.0.0.1", localDomain} // Unlike Go, curl uses a proxy for loopback addresses too.
 	if at, err := netip.ParseAddrPort(registry); err == nil {
 		direct = append(direct, at.Addr().String()) // For programs that do not support networks in NO_PROXY.
 		for _, network := range subnet.Possible() {

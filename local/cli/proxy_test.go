@@ -49,6 +49,9 @@ func TestThePrintedExportsBypassTheProxyOnlyForThePlatform(t *testing.T) {
 	wantDirect(t, string(out), map[string]bool{
 		"10.181.255.1:6443": true, "10.181.0.7": true, "web.globex-hello.localhost": true, "git.corp.example": true, "10.180.255.1": false,
 	})
+	if !strings.Contains(string(out), ",127.0.0.1,") {
+		t.Errorf("with NO_PROXY=%s, curl uses the proxy for the web UI", out)
+	}
 
 	setProxy(t, "")
 	if got := proxyExports("10.181.255.1:5000"); got != nil {

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"runtime"
 	"slices"
+	"strings"
 
 	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/hostcheck"
@@ -112,8 +113,8 @@ func (m machine) elsewhere(reason error) plan {
 	if noDocker == nil {
 		return plan{mode: inDocker}
 	}
-	why := fmt.Sprintf("%v, and %v", reason, noDocker)
-	m.say("Pods will be simulated: " + why + ".")
+	why := fmt.Sprintf("%v; also, %v", reason, noDocker)
+	m.say("Pods will be simulated: " + strings.TrimRight(why, ".?") + ".")
 	return plan{mode: simulated, whySimulated: why}
 }
 

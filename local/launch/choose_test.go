@@ -25,7 +25,7 @@ func TestWhereThePlatformRuns(t *testing.T) {
 		"sudo before docker":           {"auto", func(m *machine) { m.docker, m.agreesToSudo = works, func() bool { return true } }, withSudo, ""},
 		"sudo declined":                {"auto", func(m *machine) { m.docker = works }, inDocker, ""},
 		"another Linux is not asked":   {"auto", func(m *machine) { m.hasPackages, m.docker, m.agreesToSudo = false, works, nil }, inDocker, ""},
-		"the last resort":              {"auto", func(*machine) {}, simulated, "simulated: real containers need root or sudo, and no docker"},
+		"the last resort":              {"auto", func(*machine) {}, simulated, "simulated: real containers need root or sudo; also, no docker"},
 		"containerd is consent":        {"containerd", func(m *machine) { m.agreesToSudo = nil }, withSudo, "runs sudo"},
 		"containerd without sudo":      {"containerd", func(m *machine) { m.hasSudo = false }, 0, "try NODE=docker"},
 		"kwok asks nothing":            {"kwok", func(m *machine) { m.agreesToSudo, m.docker = nil, nil }, simulated, ""},
@@ -68,7 +68,7 @@ func TestAnUnsuitableMachineUsesTheNextMode(t *testing.T) {
 		"docker works": {node: nodeAuto, want: []plan{{mode: withSudo}, {mode: inDocker}}, said: "cannot run directly on this machine: " + reason},
 		"no docker": {
 			node: nodeAuto, docker: errors.New("no docker"), said: "simulated: " + reason,
-			want: []plan{{mode: withSudo}, {mode: simulated, whySimulated: reason + ", and no docker"}},
+			want: []plan{{mode: withSudo}, {mode: simulated, whySimulated: reason + "; also, no docker"}},
 		},
 		"the user has selected the mode": {node: nodeContainerd, want: []plan{{mode: withSudo}}, said: reason + "\nTry NODE=docker"},
 	}
