@@ -15,12 +15,24 @@ import (
 // hanging is a node that can be set to accept calls without ever responding.
 type hanging struct {
 	engine.Engine
-	hangs, closed atomic.Bool
+	// responds is closed when the last hang ends. It is nil before the first hang.
+	responds atomic.Pointer[chan struct{}]
+	closed   atomic.Bool
+}
+
+// hang stops the node's responses until resume is called, which also answers the calls that are waiting.
+func (h *hanging) hang() (resume func()) {
+	responds := make(chan struct{})
+	h.responds.Store(&responds)
+	return func() { close(responds) }
 }
 
 func (h *hanging) Ping(ctx context.Context) error {
-	for h.hangs.Load() && ctx.Err() == nil {
-		time.Sleep(time.Second)
+	if responds := h.responds.Load(); responds != nil {
+		select {
+		case <-*responds:
+		case <-ctx.Done():
+		}
 	}
 	return ctx.Err()
 }
@@ -43,13 +55,18 @@ func TestAHungNodeFailsAtOnceUntilItAnswers(t *testing.T) {
 		c := &connection{engine: machine}
 		ctx, cancel := context.WithCancel(t.Context())
 		go c.follow(ctx, func() { turns.Add(1) }, nil)
-		for i, want := range []error{nil, errNoResponse, nil} {
-			machine.hangs.Store(want != nil)
+		wantAfterAnHour := func(want error, reconciles int64) {
+			t.Helper()
 			time.Sleep(time.Hour)
-			if _, err := c.get(); !errors.Is(err, want) || turns.Load() != int64(i+1) {
-				t.Errorf("hour %d: got %v after %d reconciles, want %v", i+1, err, turns.Load(), want)
+			if _, err := c.get(); !errors.Is(err, want) || turns.Load() != reconciles {
+				t.Errorf("got %v after %d reconciles, want %v after %d", err, turns.Load(), want, reconciles)
 			}
 		}
+		wantAfterAnHour(nil, 1)
+		resume := machine.hang()
+		wantAfterAnHour(errNoResponse, 2)
+		resume()
+		wantAfterAnHour(nil, 3)
 		cancel()
 		if synctest.Wait(); !machine.closed.Load() {
 			t.Error("the engine was not closed")
