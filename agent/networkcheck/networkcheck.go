@@ -22,6 +22,8 @@ const (
 	dialTimeout = 250 * time.Millisecond
 	// pause is the interval between two attempts.
 	pause = 100 * time.Millisecond
+	// stagger is the delay between two connections that overlap.
+	stagger = 50 * time.Millisecond
 	// gracePeriod is how long the check waits for enforcement. Some network plugins apply a policy only after the pod has started.
 	gracePeriod = 20 * time.Second
 )
@@ -47,8 +49,7 @@ func check(ctx context.Context, reaches func(port int) bool) error {
 	for ctx.Err() == nil {
 		switch {
 		case !reaches(dnsPort):
-		// Try twice, so that one lost packet does not pass for a policy.
-		case reaches(names.EgressCheckPort), reaches(names.EgressCheckPort): //nolint:gocritic // Each call is a new attempt.
+		case reachesCheckPort(reaches):
 			if openSince.IsZero() {
 				openSince = time.Now()
 			}
@@ -61,4 +62,14 @@ func check(ctx context.Context, reaches func(port int) bool) error {
 		time.Sleep(pause)
 	}
 	return ctx.Err()
+}
+
+// reachesCheckPort tries twice, so that one lost packet does not pass for a policy. The attempts overlap, because every start waits until
+// both have timed out.
+func reachesCheckPort(reaches func(port int) bool) bool {
+	first := make(chan bool, 1)
+	go func() { first <- reaches(names.EgressCheckPort) }()
+	time.Sleep(stagger)
+	second := reaches(names.EgressCheckPort)
+	return <-first || second
 }

@@ -3,6 +3,7 @@ package networkcheck
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -11,7 +12,7 @@ import (
 )
 
 func TestCheckPassesOnlyIfTheProxyRespondsAndThePolicyBlocks(t *testing.T) {
-	lost := false
+	var packets atomic.Int64
 	cases := map[string]struct {
 		// reaches reports whether a port responds at a time after the start.
 		reaches func(checkPort bool, at time.Duration) bool
@@ -23,8 +24,7 @@ func TestCheckPassesOnlyIfTheProxyRespondsAndThePolicyBlocks(t *testing.T) {
 		"not enforced":             {reaches: func(bool, time.Duration) bool { return true }, want: ErrNotEnforced},
 		"no proxy":                 {reaches: func(bool, time.Duration) bool { return false }, want: context.DeadlineExceeded},
 		"not enforced, and every second packet to the check port is lost": {want: ErrNotEnforced, reaches: func(checkPort bool, _ time.Duration) bool {
-			lost = lost != checkPort
-			return !checkPort || !lost
+			return !checkPort || packets.Add(1)%2 == 0
 		}},
 	}
 	for name, tc := range cases {
