@@ -329,7 +329,8 @@ func stateOf(u *unstructured.Unstructured) Claim {
 }
 
 // worstOf returns the condition that best explains why a claim is not ready. That is Synced if it is not True. Otherwise it is the first of
-// Steading's own conditions that is not True, or Ready if there is none.
+// Steading's own conditions that is not True, or Ready if there is none. A condition without a message only waits for another condition,
+// so one with a message takes precedence.
 func worstOf(conditions []metav1.Condition, ready metav1.Condition) metav1.Condition {
 	worst := ready
 	for _, c := range conditions {
@@ -337,7 +338,7 @@ func worstOf(conditions []metav1.Condition, ready metav1.Condition) metav1.Condi
 		case c.Status == metav1.ConditionTrue, c.Type == "Ready":
 		case c.Type == "Synced":
 			return c
-		case worst.Type == "Ready":
+		case worst.Type == "Ready", worst.Message == "" && c.Message != "":
 			worst = c
 		}
 	}

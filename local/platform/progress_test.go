@@ -75,6 +75,17 @@ func TestProgressFallsBackToTheStatusMessage(t *testing.T) {
 	}
 }
 
+func TestProgressNamesTheCauseAndNotTheConditionThatWaitsForIt(t *testing.T) {
+	c := stateOf(&unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"phase": "Pending", "conditions": []any{
+		map[string]any{"type": "Deployed", "status": "False", "reason": "WaitingForBoundary"},
+		map[string]any{"type": "Admitted", "status": "False", "reason": "BelowFloor", "message": "raise spec.size.cpu"},
+		map[string]any{"type": "Ready", "status": "False", "reason": "Waiting"},
+	}}}})
+	if have, want := c.describe(), "Pending: Admitted BelowFloor: raise spec.size.cpu"; have != want {
+		t.Errorf("got %q, want %q", have, want)
+	}
+}
+
 func TestAStoppedEnvironmentIsNotCalledRunning(t *testing.T) {
 	for power, want := range map[string]string{"Running": "Running", "Stopped": "Stopped"} {
 		u := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"phase": "Running", "power": power}}}
