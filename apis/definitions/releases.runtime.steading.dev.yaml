@@ -199,6 +199,16 @@ schema:
             stopAfterIdle:
               maxLength: 32
               type: string
+            stopTimeout:
+              properties:
+                request:
+                  maxLength: 64
+                  type: string
+                seconds:
+                  maximum: 600
+                  minimum: 0
+                  type: integer
+              type: object
             values:
               type: object
               x-kubernetes-preserve-unknown-fields: true

@@ -38,6 +38,9 @@ const (
 const (
 	// AnnotationRollbackNotBefore on an Environment keeps a failing change deployed until a time, in RFC 3339.
 	AnnotationRollbackNotBefore = "steading.dev/rollback-not-before"
+	// AnnotationStopTimeout on an Environment replaces the containers' stop timeouts for the stop that is requested together with it. The
+	// value is a number of seconds, a space, and a text that differs for each request.
+	AnnotationStopTimeout = "steading.dev/stop-timeout"
 	// AnnotationEntrypoints on an Environment lists the services whose command is an entrypoint without arguments, separated by spaces.
 	AnnotationEntrypoints = "steading.dev/entrypoints"
 	// AnnotationComposeSources on an Environment records, as JSON, from which compose files kubectl steading up has read each service.

@@ -75,6 +75,8 @@ func attemptsByProvider() map[string]map[string]attempt {
 			"a binding in steading-system":      {reason: "It would read what it may only get.", as: provider, do: apply(binding("steading-system", "steading:environment-deployer")), want: "namespace steading-system does not have Steading's identity"},
 			"a token elsewhere":                 {reason: "A name is not an identity.", as: provider, do: token("foreign/steading-deployer"), want: "may not write serviceaccounts in it"},
 			"deleting a quota elsewhere":        {reason: "It is not ours.", as: provider, do: remove("ResourceQuota.v1 foreign/theirs"), want: "may not write resourcequotas in it"},
+			"deleting a pod of an environment":  {reason: "It stops them with a timeout.", as: provider, do: remove("Pod.v1 acme-listed/old")},
+			"deleting a pod elsewhere":          {reason: "It is not ours.", as: provider, do: remove("Pod.v1 acme-ci/acme-linux-bbbbbbbb-x"), want: "may not write pods in it"},
 			"a pull secret elsewhere":           {reason: "It is copied into environments.", as: provider, do: apply(secret("steading-pull", "foreign", docker)), want: "may not write secrets in it"},
 			"a token by way of a secret": {reason: "Kubernetes fills Secrets of that type with tokens.", as: provider,
 				do:   apply("apiVersion: v1\nkind: Secret\nmetadata: {name: steading-pull, namespace: acme-night, annotations: {kubernetes.io/service-account.name: default}}\ntype: kubernetes.io/service-account-token"),

@@ -43,7 +43,7 @@ func keyGroups() map[string]keyGroup {
 		// These keys give such users no new ability: they could achieve the same through the spec or a shell. Each key affects only the
 		// user's environment.
 		"on an Environment, by whoever works in it": {
-			keys: "accept-loss accept-restore awake-until hold. plan-for purge-volumes restart rollback-not-before stop. update",
+			keys: "accept-loss accept-restore awake-until hold. plan-for purge-volumes restart rollback-not-before stop. stop-timeout update",
 			on:   claim, may: []user{owner, person, colleague}, mayNot: []user{otherMember},
 		},
 		"on a RunnerPool, by owners": {
@@ -83,7 +83,7 @@ func keyGroups() map[string]keyGroup {
 				variables volume release.steading.dev/class release.steading.dev/closed release.steading.dev/failed-request
 				release.steading.dev/hooks release.steading.dev/image-choice release.steading.dev/image-reason release.steading.dev/left-out
 				release.steading.dev/partly-checked release.steading.dev/power release.steading.dev/request release.steading.dev/settings
-				release.steading.dev/workloads release.steading.dev/egress`,
+				release.steading.dev/workloads release.steading.dev/egress release.steading.dev/stop-timeout`,
 			on: []string{"Secret.v1 acme-dev/another"}, may: []user{deployer}, mayNot: []user{owner, person},
 		},
 		// This key can only cause an Account to reject more credentials.

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -41,6 +42,13 @@ func TestServicesWithoutARuntimeRunUnexposedAndKeepTheirVolumes(t *testing.T) {
 	})
 	if p := l.run().parameters(); p.Restarts.Asked["web"] != "1" || len(p.Restarts.Held) > 0 || p.RollbackNotBefore.Year() != 2027 {
 		t.Errorf("the Release has the restarts %+v, and no rollback before %v", p.Restarts, p.RollbackNotBefore)
+	}
+
+	for value, want := range map[string]runtimev1.StopTimeout{"0 now": {Request: "now"}, "600 now": {Seconds: 600, Request: "now"}, "601 now": {}, "-1 now": {}, "soon": {}} {
+		l.in.Composite.SetAnnotations(map[string]string{names.AnnotationStopTimeout: value})
+		if got := ptr.Deref(l.run().parameters().StopTimeout, runtimev1.StopTimeout{}); got != want {
+			t.Errorf("for %q, the Release has the stop timeout %+v", value, got)
+		}
 	}
 
 	// A held service is not stopped, because its one-off command needs a pod.

@@ -34,10 +34,11 @@ func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.C
 }
 
 // Stop stops the named services and waits until their pods are gone, subject to --dry-run and --wait. It reports whether any of them was
-// running.
-func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []string) (changed bool, _ error) {
+// running. If timeout is set, it is how many seconds the services may take to exit.
+func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []string, timeout *int) (changed bool, _ error) {
 	switches := power.Stopping(e, services)
-	if err := w.Caller.SwitchServices(ctx, e, switches, w.DryRun); err != nil {
+	o := client.PowerOptions{To: power.Change{StopTimeout: timeout}, Services: switches, DryRun: w.DryRun}
+	if err := w.Caller.SwitchServices(ctx, e, o); err != nil {
 		return false, err
 	}
 	slow := time.AfterFunc(slowStop, func() {

@@ -31,7 +31,7 @@ type PowerOptions struct {
 // SetPower starts, stops or restarts an environment without waiting, and applies the same change to e. It returns the patch for
 // o.To, which is zero if there was nothing to change. Callers validate the change with [power.Change.Check] first.
 func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerOptions) (power.Patch, error) {
-	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // Do this first, so that a service that should stay stopped never starts.
+	if err := c.SwitchServices(ctx, e, o); err != nil { // Do this first, so that a service that should stay stopped never starts.
 		return power.Patch{}, err
 	}
 	patch := o.To.Edit(e)
@@ -41,16 +41,20 @@ func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerO
 	return patch, c.patchEnvironment(ctx, e, patch, o.DryRun)
 }
 
-// SwitchServices starts or stops individual services without waiting, and applies the same change to e. It returns an error if a running
-// environment has been rolled back, because any edit of the claim would deploy the failed change again.
-func (c *Client) SwitchServices(ctx context.Context, e *steading.Environment, s power.Switches, dryRun string) error {
-	if len(s) == 0 {
+// SwitchServices starts or stops o.Services without waiting, and applies the same change to e. It does not change spec.state. It returns
+// an error if a running environment has been rolled back, because any edit of the claim would deploy the failed change again.
+func (c *Client) SwitchServices(ctx context.Context, e *steading.Environment, o PowerOptions) error {
+	if len(o.Services) == 0 {
 		return nil
 	}
 	if err := power.CheckRollback(e); err != nil && e.Spec.State == steading.StateRunning {
 		return err
 	}
-	return c.patchEnvironment(ctx, e, s.Edit(e), dryRun)
+	patch := o.Services.Edit(e)
+	if timeout := power.RequestStopTimeout(e, o.To.StopTimeout); timeout != "" {
+		patch.Metadata.Annotations[names.AnnotationStopTimeout] = &timeout
+	}
+	return c.patchEnvironment(ctx, e, patch, o.DryRun)
 }
 
 func (c *Client) patchEnvironment(ctx context.Context, e *steading.Environment, patch any, dryRun string) error {

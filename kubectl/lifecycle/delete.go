@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/gitops"
+	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/traceprint"
@@ -30,6 +31,8 @@ type Delete struct {
 	IgnoreNotFound bool
 	// SkipBackup skips the final backup, even for a deletion that is already in progress.
 	SkipBackup bool
+	// StopTimeout, if set, is how many seconds the containers may take to exit.
+	StopTimeout *int
 }
 
 // Run deletes the environments, and waits until they are gone. If any name cannot be resolved, it deletes none of them.
@@ -73,6 +76,9 @@ func (o *Delete) BacksUp(e *steading.Environment) bool {
 }
 
 func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
+	if err := o.stopWithTimeout(ctx, e); err != nil {
+		return err
+	}
 	if err := o.Caller.DeleteEnvironment(ctx, e, client.DeleteOptions{SkipBackup: o.SkipBackup, DryRun: o.DryRun}); err != nil {
 		return err
 	}
@@ -80,6 +86,21 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 		terminal.Sayf(o.Err, "%s gets a final backup, which is kept for %s.", client.NameOf(e), e.Status.KeepDeleted)
 	}
 	return nil
+}
+
+// stopWithTimeout stops a running environment if there is a stop timeout, because a deletion uses the grace periods of the pods.
+func (o *Delete) stopWithTimeout(ctx context.Context, e *steading.Environment) error {
+	if o.StopTimeout == nil || o.IsDryRun() || e.DeletionTimestamp != nil || e.Status.Power != steading.PowerRunning {
+		return nil
+	}
+	if o.BacksUp(e) {
+		terminal.Say(o.Err, "Note: -t does not apply, because the services keep running for the final backup. To skip the backup, pass --skip-backup.")
+		return nil
+	}
+	w := o.Writer
+	w.Wait = true // Otherwise the deletion would overtake the stop.
+	_, err := w.Switch(ctx, e, power.Change{State: steading.StateStopped, StopTimeout: o.StopTimeout}, nil)
+	return err
 }
 
 // printRestoreCommand prints the command that restores the deleted environment, if it has a backup.

@@ -108,7 +108,7 @@ func (o *Power) change(ctx context.Context, e *steading.Environment, services []
 	case slices.Contains(services, names.RuntimeContainer):
 		return false, fmt.Errorf("the runtime cannot be stopped separately from its environment: run kubectl steading stop %s", client.NameOf(e))
 	default:
-		return o.Stop(ctx, e, services)
+		return o.Stop(ctx, e, services, o.To.StopTimeout)
 	}
 }
 

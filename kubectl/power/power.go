@@ -25,6 +25,8 @@ type Change struct {
 	// Awake is how long to keep the environment running regardless of its scheduled hours and idle timeout. It defaults to two hours if
 	// either of those settings currently keeps the environment stopped.
 	Awake time.Duration
+	// StopTimeout, if set, is how many seconds the containers may take to exit at this stop.
+	StopTimeout *int
 }
 
 // Check returns an error if the change should not be made. Only a [gitops.RejectedError] may be overridden.
@@ -84,8 +86,9 @@ type Patch struct {
 
 // Annotations holds the annotations that a change sets.
 type Annotations struct {
-	AwakeUntil string `json:"steading.dev/awake-until,omitempty"`
-	Restart    string `json:"steading.dev/restart,omitempty"`
+	AwakeUntil  string `json:"steading.dev/awake-until,omitempty"`
+	Restart     string `json:"steading.dev/restart,omitempty"`
+	StopTimeout string `json:"steading.dev/stop-timeout,omitempty"`
 }
 
 // Edit changes the environment in memory, and returns the same change as a patch.
@@ -93,6 +96,7 @@ func (o *Change) Edit(e *steading.Environment) Patch {
 	var p Patch
 	if e.Spec.State != o.State {
 		e.Spec.State, p.Spec.State = o.State, o.State
+		p.Metadata.Annotations.StopTimeout = RequestStopTimeout(e, o.StopTimeout)
 	}
 	set := &p.Metadata.Annotations
 	if o.State == steading.StateRunning && (Asleep(e) || o.Awake > 0) {
@@ -104,4 +108,15 @@ func (o *Change) Edit(e *steading.Environment) Patch {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRestart, set.Restart)
 	}
 	return p
+}
+
+// RequestStopTimeout annotates the environment in memory with a timeout for one stop, and returns the annotation's value. It returns "" if
+// seconds is nil. Write the annotation in the same request as the stop, because the platform applies it to the next deployment only.
+func RequestStopTimeout(e *steading.Environment, seconds *int) string {
+	if seconds == nil {
+		return ""
+	}
+	value := fmt.Sprintf("%d %s", *seconds, time.Now().UTC().Format(time.RFC3339Nano))
+	metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationStopTimeout, value)
+	return value
 }

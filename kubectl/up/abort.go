@@ -173,7 +173,7 @@ func (a *attachment) stopSelected(ctx context.Context) error {
 		return err
 	}
 	if slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool { return !a.selection.has(s.Name) && !power.IsStopped(e, s.Name) }) {
-		_, err = a.Stop(ctx, e, a.selectedServices(e))
+		_, err = a.Stop(ctx, e, a.selectedServices(e), nil)
 	} else {
 		_, err = a.Switch(ctx, e, power.Change{State: steading.StateStopped}, nil)
 	}

@@ -109,6 +109,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 // DownCommand returns the down command.
 func DownCommand(c *client.Client) *cobra.Command {
 	o := &Down{Writer: applyenv.Writer{Caller: c}}
+	var stopTimeout int
 	cmd := &cobra.Command{
 		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Stop the environment of this directory's compose file, and keep its volumes",
@@ -125,14 +126,13 @@ func DownCommand(c *client.Client) *cobra.Command {
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args
 			if cmd.Flags().Changed("stop-timeout") {
-				terminal.Say(o.Err, "Note: -t has no effect, because a pod's grace period is fixed when the pod starts. "+
-					"To change how long a service may take to exit, set its stop_grace_period and run \"up\".")
+				o.StopTimeout = &stopTimeout
 			}
 			return o.Run(cmd.Context())
 		},
 	}
 	o.Files.AddFlags(cmd)
-	cmd.Flags().IntP("stop-timeout", "t", 0, "Accepted as in docker compose, in `SECONDS`; each service still gets its stop_grace_period to exit")
+	cmd.Flags().IntVarP(&stopTimeout, "stop-timeout", "t", 0, "Kill the services that have not exited after `SECONDS` (default: each service's stop_grace_period)")
 	cmd.Flags().BoolVarP(&o.Volumes, "volumes", "v", false, "Delete the environment, with its volumes and its Secret")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask before deleting")
 	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "With --volumes, skip the final backup")

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -27,12 +28,17 @@ type Down struct {
 	Force bool
 	// SkipBackup deletes the environment without a final backup.
 	SkipBackup bool
+	// StopTimeout, if set, is how many seconds the containers may take to exit.
+	StopTimeout *int
 }
 
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
 	if o.SkipBackup && !o.Volumes {
 		return terminal.UsageError("--skip-backup requires --volumes: \"down\" alone deletes nothing")
+	}
+	if t := o.StopTimeout; t != nil && (*t < 0 || *t > runtimev1.MaxStopSeconds) {
+		return terminal.UsageError(fmt.Sprintf("-t must be between 0 and %d seconds", runtimev1.MaxStopSeconds))
 	}
 	if stopped, err := o.stopServices(ctx); stopped || err != nil {
 		return err
@@ -41,24 +47,31 @@ func (o *Down) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if o.StopTimeout != nil && machineOf(ctx, o.Caller, e, "") != nil {
+		return fmt.Errorf("environment %s is on a machine, where -t is not supported: omit -t, and set spec.runtime.stopTimeoutSeconds instead", e.Name)
+	}
 	switch name := client.ArgumentFor(e); {
 	case e.UID == "":
 		terminal.Say(o.Err, "There is no environment "+client.NameOf(e))
 	case o.Volumes:
-		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup}
+		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup, StopTimeout: o.StopTimeout}
 		err = deletion.Run(ctx)
 		if err == nil && !o.Wait && !o.IsDryRun() && deletion.BacksUp(e) {
 			terminal.Say(o.Err, "The environment's Secret is kept for the final backup. To delete the Secret afterwards, run \"down --volumes\" again.")
 			return nil
 		}
 	default:
-		stop := lifecycle.Power{Writer: o.Writer, Args: []string{name}, To: power.Change{State: steading.StateStopped}, Force: o.Force, Down: true}
+		stop := lifecycle.Power{Writer: o.Writer, Args: []string{name}, To: o.stop(), Force: o.Force, Down: true}
 		err = stop.Run(ctx)
 	}
 	if err != nil || !o.Volumes || o.IsDryRun() {
 		return err
 	}
 	return secretsOf(ctx, &role{caller: o.Caller}, e).remove(ctx)
+}
+
+func (o *Down) stop() power.Change {
+	return power.Change{State: steading.StateStopped, StopTimeout: o.StopTimeout}
 }
 
 // stopServices stops the services that the arguments name, and reports whether they named any. With --volumes it rejects service names, so
@@ -78,7 +91,7 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	args := append([]string{client.ArgumentFor(s.Environment)}, s.Rest...)
-	stop := lifecycle.Power{Writer: o.Writer, Args: args, To: power.Change{State: steading.StateStopped}, Down: true}
+	stop := lifecycle.Power{Writer: o.Writer, Args: args, To: o.stop(), Down: true}
 	return true, stop.Run(ctx)
 }
 

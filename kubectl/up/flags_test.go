@@ -85,7 +85,7 @@ var trials = map[string]trial{
 
 	"down volumes": {args: "--yes --wait=false"}, "down skip-backup": {args: "--volumes --yes --wait=false"},
 	"down yes":   {args: "--volumes --wait=false", before: atTerminal},
-	"down force": {before: ofAnotherProject}, "start for": {value: "=5h"},
+	"down force": {before: ofAnotherProject}, "down stop-timeout": {value: "=5"}, "start for": {value: "=5h"},
 	"stop force": {args: "--wait=false", before: inGit(steading.StateRunning)}, "start force": {before: inGit(steading.StateStopped)},
 	"restart force":   {args: "--wait=false", before: inGit(steading.StateStopped)},
 	"restart timeout": {value: "=1ns", before: func(c *cluster) { c.unready = "db" }},

@@ -16,7 +16,7 @@ func TestComposeCommands(t *testing.T) { //nolint:tparallel // Other tests chang
 	beginLong(t)
 	sideBySide(t, map[string]func(*testing.T){
 		"rollback": aRollbackRunsNoTask, "data": aTaskFollowsItsDatabase, "names": aProxyFollowsItsApp, "run": runEntersWhatDoesNotRun,
-		"readme": commandsOfAReadmeWork, "large": aLargeStackIsDeployed,
+		"readme": commandsOfAReadmeWork, "large": aLargeStackIsDeployed, "timeout": downHasItsOwnTimeout,
 	})
 }
 

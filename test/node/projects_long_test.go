@@ -63,8 +63,31 @@ func commandsOfAReadmeWork(t *testing.T) {
 		p.Want(t, verb+file+" api /w/index.html", 126, "permission denied")
 	}
 	p.Want(t, "build"+file, 0, "no image to build")
-	p.Want(t, "down -t 0"+file, 0, "stop_grace_period")
 	p.down()
+}
+
+// downHasItsOwnTimeout checks that down -t replaces stop_grace_period in both directions, and for one stop only.
+func downHasItsOwnTimeout(t *testing.T) {
+	p := newComposeUser(t, "timeout")
+	const services = `
+  slow:
+    <<: *idle
+    command: [sh, -c, 'echo started >>/data/log; trap "sleep 15; echo saved >>/data/log; exit" TERM; while :; do sleep 1; done']
+    volumes: [data:/data]
+  stubborn: {<<: *idle, stop_grace_period: 10m, depends_on: [slow]}`
+	down := "down --timeout 4m -f " + p.file // Without -t, the service stubborn takes longer than this to stop.
+	p.up(services, 0)
+	p.Want(t, down+" -t 120 slow", 0, "stopped slow")
+	p.up(services, 0)
+	p.says("slow", "cat /data/log", "started saved started")
+	p.Want(t, down+" slow", 0, "stopped slow")
+	p.up(services, 0)
+	p.says("slow", "cat /data/log", "started saved started started")
+	p.Want(t, down+" -t 0", 0, "stopped")
+	p.up(services, 0)
+	p.says("slow", "cat /data/log", "started saved started started started")
+	p.Want(t, down+" -t 601", 2, "between 0 and 600")
+	p.Want(t, down+" -t 0 --volumes --yes", 0, "deleted")
 }
 
 // aLargeStackIsDeployed checks that the objects of a stack with the most services fit into the API server. The stack stays stopped, because

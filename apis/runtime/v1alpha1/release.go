@@ -75,6 +75,9 @@ type ReleaseParameters struct {
 	// RollbackNotBefore is the earliest time at which a failing change is rolled back. Changing this field redeploys nothing.
 	// +optional
 	RollbackNotBefore *metav1.Time `json:"rollbackNotBefore,omitempty"`
+	// StopTimeout replaces the stop timeouts of the containers that the next deployment stops. Changing this field redeploys nothing.
+	// +optional
+	StopTimeout *StopTimeout `json:"stopTimeout,omitempty"`
 	// AcceptLoss confirms that the data of lost volumes may be given up. It takes effect only if it equals status.atProvider.volumes.loss.
 	// Changing this field redeploys nothing.
 	// +optional
@@ -128,6 +131,20 @@ type Restarts struct {
 	// +optional
 	// +listType=atomic
 	Stopped []string `json:"stopped,omitempty"`
+}
+
+// MaxStopSeconds is the longest [StopTimeout].
+const MaxStopSeconds = 600
+
+// A StopTimeout is how long containers may take to exit at one stop.
+type StopTimeout struct {
+	// Seconds is the time after which a container's processes are killed.
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=600
+	Seconds int32 `json:"seconds"`
+	// Request identifies the stop. The timeout does not apply again until this value changes.
+	// +kubebuilder:validation:MaxLength=64
+	Request string `json:"request"`
 }
 
 // ReleaseComponent contains the settings that apply only to a component.

@@ -150,6 +150,13 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
+# To stop a container with another timeout than its pod's grace period. refuse-provider-elsewhere limits this to Steading's namespaces.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [delete]
+- apiGroups: [apps]
+  resources: [replicasets]
+  verbs: [delete]
 # To check that the cluster has the objects that a class refers to, and to find the architectures that a tenant with a registry builds for.
 - apiGroups: [node.k8s.io]
   resources: [runtimeclasses]

@@ -2,6 +2,8 @@ package release
 
 import (
 	"fmt"
+	"strconv"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -39,4 +41,14 @@ func rollbackNotBefore(annotations map[string]string) *metav1.Time {
 		return nil
 	}
 	return &metav1.Time{Time: at}
+}
+
+// stopTimeoutOf returns the timeout in the annotation, or nil if it is not valid.
+func stopTimeoutOf(annotations map[string]string) *runtimev1.StopTimeout {
+	number, request, _ := strings.Cut(annotations[names.AnnotationStopTimeout], " ")
+	seconds, err := strconv.ParseInt(number, 10, 32)
+	if err != nil || seconds < 0 || seconds > runtimev1.MaxStopSeconds {
+		return nil
+	}
+	return &runtimev1.StopTimeout{Seconds: int32(seconds), Request: fmt.Sprintf("%.64s", request)}
 }

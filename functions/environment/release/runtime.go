@@ -53,6 +53,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 			p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
 		}
 		p.RollbackNotBefore = rollbackNotBefore(e.Annotations)
+		p.StopTimeout = stopTimeoutOf(e.Annotations)
 		if s := e.Schedule(); s != nil {
 			p.StopAfterIdle = s.StopAfterIdle
 		}

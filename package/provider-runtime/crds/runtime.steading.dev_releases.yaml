@@ -477,6 +477,27 @@ spec:
                         m, h or d, such as 90m or 14d; for no limit, leave the field
                         out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                  stopTimeout:
+                    description: StopTimeout replaces the stop timeouts of the containers
+                      that the next deployment stops. Changing this field redeploys
+                      nothing.
+                    properties:
+                      request:
+                        description: Request identifies the stop. The timeout does
+                          not apply again until this value changes.
+                        maxLength: 64
+                        type: string
+                      seconds:
+                        description: Seconds is the time after which a container's
+                          processes are killed.
+                        format: int32
+                        maximum: 600
+                        minimum: 0
+                        type: integer
+                    required:
+                    - request
+                    - seconds
+                    type: object
                   values:
                     description: |-
                       Values are Helm values. For the runtime, they override the values that are derived from the other fields. For a component, they

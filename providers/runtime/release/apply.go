@@ -85,7 +85,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	l[helm.LabelRequest], l[helm.LabelFailed], l[helm.LabelPower] = digest(p, e.settings.version.from()...), helm.Unset, string(p.Power)
 	e.forWorkspace(h, p, l, e.settings.version)
 	l[helm.LabelChoice], l[helm.LabelReason] = string(image.Choice), image.Reason
-	e.orderStop(ctx, h, p)
+	e.prepareStop(ctx, h, p, l)
 	return image, e.settings.redact(h.Deploy(ctx, helm.Deployment{
 		Chart: chart, Values: vs, Labels: l, Circumstances: e.circumstances,
 		Description: fmt.Sprintf("version %s, %s", p.Version, p.Power),

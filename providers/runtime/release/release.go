@@ -40,7 +40,7 @@ type external struct {
 	boundaries client.Reader
 
 	// Clients of the environment's cluster.
-	client  client.Reader // uncached
+	client  client.Client // uncached
 	cache   client.Reader
 	cluster cluster
 	source  source

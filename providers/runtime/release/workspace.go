@@ -15,7 +15,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
-	"github.com/steading-dev/steading/providers/runtime/release/stoporder"
 )
 
 const (
@@ -101,20 +100,6 @@ func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, la
 		h.KeepSizes(e.volumes)
 		labels[helm.LabelSettings] = cmp.Or(string(v), helm.Unset)
 	}
-}
-
-// orderStop configures a stop to terminate dependent containers first.
-func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.ReleaseParameters) {
-	if !stoporder.Required(p) {
-		return
-	}
-	h.BeforeUpdate(func() error {
-		deployer, err := e.cluster.deployer(ctx, p)
-		if err != nil {
-			return err
-		}
-		return stoporder.Stack{Release: p, Cache: e.cache, Deployer: deployer}.StopDependents(ctx)
-	})
 }
 
 // servicesSeen returns the services' status. While a Helm operation runs, it returns the previous status, unless the Environment no longer

@@ -2036,9 +2036,15 @@
 - account: provider-runtime
   group: ""
   in: all namespaces
+  rare:
+  - reason: only a stop with a timeout needs it
+    tests: test/node
+    verbs:
+    - delete
   resource: pods
   role: ClusterRole steading:provider-runtime
   verbs:
+  - delete
   - list
   - watch
 - account: provider-runtime
@@ -2178,9 +2184,15 @@
 - account: provider-runtime
   group: apps
   in: all namespaces
+  rare:
+  - reason: only a stop with a timeout needs it
+    tests: test/node
+    verbs:
+    - delete
   resource: replicasets
   role: ClusterRole steading:provider-runtime
   verbs:
+  - delete
   - list
   - watch
 - account: provider-runtime
@@ -2739,8 +2751,8 @@
   - reason: only an environment with an allowlist of hosts needs an egress proxy
     tests: test/node
     verbs:
-    - get
-  resource: pods/log
+    - patch
+  resource: pods
   role: Role steading-egress/provider-runtime-egress
 - account: provider-runtime
   group: ""
@@ -2749,8 +2761,8 @@
   - reason: only an environment with an allowlist of hosts needs an egress proxy
     tests: test/node
     verbs:
-    - patch
-  resource: pods
+    - get
+  resource: pods/log
   role: Role steading-egress/provider-runtime-egress
 - account: provider-runtime
   group: ""

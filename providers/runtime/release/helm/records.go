@@ -36,6 +36,9 @@ const (
 	// LabelSettings is the version of a workspace's settings.
 	LabelSettings = "release.steading.dev/settings"
 
+	// LabelStopTimeout is the digest of the stop timeout that the revision was deployed with.
+	LabelStopTimeout = "release.steading.dev/stop-timeout"
+
 	// LabelWorkloads is the number of Deployments and StatefulSets in the revision.
 	LabelWorkloads = "release.steading.dev/workloads"
 
@@ -73,6 +76,8 @@ type Record struct {
 	Choice   steading.ImageChoice
 	Reason   string
 	Settings string
+	// StopTimeout is the digest of the stop timeout that the revision was deployed with, or empty.
+	StopTimeout string
 	// Class is the digest of the class that the revision was deployed in, or empty.
 	Class string
 	// Egress is the [EgressDigest] that the revision was deployed with.
@@ -197,7 +202,7 @@ func RecordOf(l map[string]string, created time.Time) Record {
 		workloads = 0
 	}
 	return Record{
-		Revision: revision, Workloads: workloads, PartlyChecked: l[labelPartlyChecked] == "true",
+		Revision: revision, Workloads: workloads, PartlyChecked: l[labelPartlyChecked] == "true", StopTimeout: l[LabelStopTimeout],
 		Status:   helmrelease.Status(l["status"]),
 		Request:  l[LabelRequest],
 		Failed:   l[LabelFailed],

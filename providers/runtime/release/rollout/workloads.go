@@ -87,7 +87,7 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 		}
 	}
 	for _, pod := range pods.Items {
-		if w.owns(&pod) {
+		if w.owns(&pod) || detached(&pod, p) {
 			w.pods = append(w.pods, pod)
 		}
 	}
@@ -108,6 +108,11 @@ func List(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, li
 func (w Workloads) owns(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(pod, &rs) }) ||
 		slices.ContainsFunc(w.statefulSets, func(s appsv1.StatefulSet) bool { return metav1.IsControlledBy(pod, &s) })
+}
+
+// detached reports whether a pod was taken from its ReplicaSet to be stopped with a timeout.
+func detached(pod *corev1.Pod, p v1alpha1.ReleaseParameters) bool {
+	return p.StopTimeout != nil && metav1.GetControllerOf(pod) == nil && pod.Labels["app.kubernetes.io/instance"] == p.ReleaseName
 }
 
 // current returns each Deployment's newest ReplicaSet. Older ReplicaSets are omitted, because their conditions are stale.

@@ -86,7 +86,7 @@ func TestAServiceStopsAfterThoseThatDependOnIt(t *testing.T) {
 					Identity: v1alpha1.Identity{Tenant: "acme"}, Power: steading.PowerStopped,
 					Workspace: &v1alpha1.Workspace{Stack: &v1alpha1.Stack{Services: tc.services, Alone: true}},
 				}
-				if err := (Stack{Release: p, Cache: n, Deployer: n}).StopDependents(t.Context()); err != nil {
+				if err := (Stack{Release: p, Cache: n, Deployer: n}).Stop(t.Context()); err != nil {
 					t.Fatal(err)
 				}
 				n.note("the rest")
