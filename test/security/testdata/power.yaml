@@ -2044,7 +2044,6 @@
   resource: pods
   role: ClusterRole steading:provider-runtime
   verbs:
-  - delete
   - list
   - watch
 - account: provider-runtime
@@ -2192,7 +2191,6 @@
   resource: replicasets
   role: ClusterRole steading:provider-runtime
   verbs:
-  - delete
   - list
   - watch
 - account: provider-runtime
