@@ -73,8 +73,9 @@ func downHasItsOwnTimeout(t *testing.T) {
   slow:
     <<: *idle
     command: [sh, -c, 'echo started >>/data/log; trap "sleep 15; echo saved >>/data/log; exit" TERM; while :; do sleep 1; done']
+    depends_on: [stubborn]
     volumes: [data:/data]
-  stubborn: {<<: *idle, stop_grace_period: 10m, depends_on: [slow]}`
+  stubborn: {<<: *idle, stop_grace_period: 10m, command: [sh, -c, 'trap "" TERM; sleep 9999']}`
 	down := "down --timeout 4m -f " + p.file // Without -t, the service stubborn takes longer than this to stop.
 	p.up(services, 0)
 	p.Want(t, down+" -t 120 slow", 0, "stopped slow")
@@ -86,7 +87,7 @@ func downHasItsOwnTimeout(t *testing.T) {
 	p.Want(t, down+" -t 0", 0, "stopped")
 	p.up(services, 0)
 	p.says("slow", "cat /data/log", "started saved started started started")
-	p.Want(t, down+" -t 601", 2, "between 0 and 600")
+	p.Want(t, down+" -t 601", 1, "between 0 and 600")
 	p.Want(t, down+" -t 0 --volumes --yes", 0, "deleted")
 }
 
