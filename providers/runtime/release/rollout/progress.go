@@ -133,6 +133,9 @@ func (w Workloads) waiting() (string, error) {
 // rollingOut returns the message for an unfinished workload.
 func rollingOut(obj client.Object) string {
 	if service := obj.GetLabels()[names.LabelService]; service != "" {
+		if d, ok := obj.(*appsv1.Deployment); ok && !wantsPod(d) {
+			return "stopping service " + service
+		}
 		return "starting service " + service
 	}
 	return fmt.Sprintf("%s %s is rolling out", obj.GetObjectKind().GroupVersionKind().Kind, obj.GetName())
