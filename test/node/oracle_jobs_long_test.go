@@ -77,7 +77,11 @@ func runJobs(t *testing.T, tool composeTool) {
 	d.do(in("db", "touch /runs/go"))
 	d.exits("wait slow", 5, "")
 
-	_ = d.command("up -d mailer retrier").Run() // Ignore the error: only Steading waits, and so reports the failure.
+	if d.keepFailures != nil { // On a busy machine, the rollback would come before the last retry.
+		d.keepFailures("jobs")
+	}
+	out, _ := d.command("up -d mailer retrier").CombinedOutput() // Ignore the error: only Steading waits, and so reports the failure.
+	t.Logf("$ up -d mailer retrier\n%s", out)
 	harness.Eventually(t, "the jobs have used their retries", func(context.Context) error {
 		if out, err := d.command(in("db", "cat /runs/mailer /runs/retrier")).Output(); err != nil || string(out) != "mrrr" {
 			return fmt.Errorf("their runs are %q: %w", out, err)

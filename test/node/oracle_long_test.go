@@ -23,7 +23,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/databases"
 	"github.com/steading-dev/steading/test/fakes/githost"
@@ -43,6 +45,8 @@ type composeTool struct {
 	dash, generate, backAll string
 	// build is an up that rebuilds the changed images, and then returns.
 	build string
+	// keepFailures keeps the failing changes of a project deployed. It is nil for a tool that never rolls back.
+	keepFailures func(project string)
 }
 
 // TestADayOfSyncGoesAsUnderDocker runs the same development session with docker compose and with the plugin. The project has Django behind
@@ -71,6 +75,11 @@ func TestADayOfSyncGoesAsUnderDocker(t *testing.T) {
 		registry: suite.Registry.Host(), host: "127.0.0.1", up: "up --watch --cpu 2 --memory 2Gi --storage 8Gi", run: "run -T web --", back: "sync --back",
 		down: "down", remove: "down --volumes --yes", dash: "--", generate: "run --back -T web --", backAll: "sync --back --yes -- .",
 		build: "up --cpu 1 --memory 1Gi --storage 8Gi",
+		keepFailures: func(project string) {
+			harness.Change(t, &suite, harness.Environment("oracle", project), func(e *steading.Environment) {
+				metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRollbackNotBefore, time.Now().Add(time.Hour).Format(time.RFC3339))
+			})
+		},
 	}} {
 		days[i] = append(newDay(t, tool).live(), beginProject(t, tool)...)
 		changeProject(t, tool)
