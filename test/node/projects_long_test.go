@@ -78,7 +78,8 @@ func downHasItsOwnTimeout(t *testing.T) {
   stubborn: {<<: *idle, stop_grace_period: 10m, command: [sh, -c, 'trap "" TERM; sleep 9999']}`
 	down := "down --timeout 4m -f " + p.file // Without -t, the service stubborn takes longer than this to stop.
 	p.up(services, 0)
-	p.Want(t, down+" -t 120 slow", 0, "stopped slow")
+	p.Want(t, down+" -t 120 --wait=false slow", 0, "stopped slow")
+	p.shows("stopping", false, "ps", "shop") // The next up has to wait for the old pod.
 	p.up(services, 0)
 	p.says("slow", "cat /data/log", "started saved started")
 	p.Want(t, down+" slow", 0, "stopped slow")

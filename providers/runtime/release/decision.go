@@ -9,6 +9,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	helmrelease "helm.sh/helm/v3/pkg/release"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
@@ -60,6 +61,9 @@ const (
 	quiet = 4 * time.Second
 )
 
+// drainPoll is how often a start checks a pod that is exiting, because a pod on a lost node causes no event.
+const drainPoll = 10 * time.Second
+
 // evaluate computes the decision. It is a pure function of the observation.
 func (s observation) evaluate() decision {
 	v := s.forVolumes(s.decisionFor(s.state()))
@@ -86,8 +90,10 @@ func (s observation) decisionFor(st state) decision {
 		return decision{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonWaitingForBoundary, message: message}
 	case stateForeign:
 		return decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonForeignRelease, message: s.foreign.Error()}
-	case stateAbsent, stateInterrupted, stateOutOfDate, stateInstallFailed:
+	case stateAbsent, stateInterrupted, stateInstallFailed:
 		return s.deployNow()
+	case stateOutOfDate:
+		return s.deployAfterStop()
 	case stateRetrying:
 		return s.deployAgain()
 	case stateUpgradeFailed:
@@ -124,6 +130,20 @@ func (s observation) deployMessage() string {
 
 func (s observation) deployNow() decision {
 	return decision{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, message: s.deployMessage()}
+}
+
+// deployAfterStop deploys once the pods of an earlier stop have exited. A ReplicaSet does not wait for its terminating pods, so an earlier
+// start would run two copies of a container on the same volumes.
+func (s observation) deployAfterStop() decision {
+	v := s.deployNow()
+	if s.rollout == nil || s.rollout.Draining == nil || s.parameters.Power == steading.PowerStopped {
+		return v
+	}
+	v.message = "waiting for the previous pod to exit"
+	if service := s.rollout.Draining.Labels[names.LabelService]; service != "" {
+		v.message = "waiting for the previous pod of " + service + " to exit"
+	}
+	return v.after(drainPoll)
 }
 
 // deployAgain retries a failed deployment after its backoff.

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	helmrelease "helm.sh/helm/v3/pkg/release"
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -86,6 +87,12 @@ func TestDecisionForEachReleaseState(t *testing.T) {
 		"StartOfWhatRan":    {reason: "nor is it rolled back to itself", observation: observation{history: restarted(two), rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}, says: "no such image"},
 		"StartOfAnother":    {reason: "but to another version that ran", observation: observation{history: restarted(one), rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: decision{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack}, says: "version 2 failed and was rolled back to version 1: ImagePull: no such image"},
 		"UpgradeUnrolled":   {reason: "what merely takes time is not", observation: observation{history: upgraded, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: decision{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}},
+		"StartDuringAStop": {
+			reason:      "two pods must not run on the same volumes",
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one)}, rollout: &rollout.Progress{Draining: &corev1.Pod{}}},
+			want:        decision{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, again: drainPoll},
+			says:        "waiting for the previous pod to exit",
+		},
 		"RestartFails": {
 			reason: "a restart of one service is no change that could be rolled back",
 			observation: observation{

@@ -38,6 +38,8 @@ type Progress struct {
 	Missing bool
 	// Renew is true if a pod must be restarted because a pod that it depends on was replaced. Deploying the same request again replaces it.
 	Renew bool
+	// Draining is a pod of an earlier stop that has not exited, although its container should run again. It is nil if there is none.
+	Draining *corev1.Pod
 	// Failing is true if the rollout is unlikely to finish without intervention.
 	Failing bool
 	// Reason and Message are set unless Done is true.
@@ -52,6 +54,7 @@ type Progress struct {
 // Evaluate computes the rollout's progress, with the message of the pod or controller that blocks it.
 func (w Workloads) Evaluate(expected int, power steading.Power, now time.Time) (Progress, error) {
 	r, err := w.evaluate(expected, power, now)
+	r.Draining = w.draining(now)
 	if len(w.services) > 0 {
 		r.Services = w.Services(now)
 		r.Renew = power != steading.PowerStopped && w.needsRenewal()

@@ -102,6 +102,32 @@ func TestAStoppedServiceDoesNotBlockARollout(t *testing.T) {
 	}
 }
 
+func TestAPodOfAnEarlierStopDelaysAStart(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(*Workloads)
+		want   bool
+	}{
+		"ScaledDown":    {func(*Workloads) {}, true},
+		"NotYetDeleted": {func(w *Workloads) { w.pods[0].DeletionTimestamp = nil }, true},
+		"Detached":      {func(w *Workloads) { w.pods[0].OwnerReferences = nil }, true},
+		"Replaced":      {func(w *Workloads) { w.deployments[0].Spec.Replicas = new(int32(1)) }, false},
+		"StaysStopped":  {func(w *Workloads) { w.stopped = []string{"db"} }, false},
+		"Exited":        {func(w *Workloads) { w.pods[0].Status.Phase = corev1.PodFailed }, false},
+		"LostNode":      {func(w *Workloads) { w.pods[0].DeletionTimestamp.Time = fixture.Now.Add(-time.Minute) }, false},
+	} {
+		w := Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "1")}}
+		w.deployments[0].Spec.Replicas = new(int32(0))
+		w.pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{
+			Labels: map[string]string{names.LabelService: "db"}, DeletionTimestamp: &metav1.Time{Time: fixture.Now},
+			OwnerReferences: []metav1.OwnerReference{{UID: w.replicaSets[0].UID, Controller: new(true)}},
+		}}}
+		tc.change(&w)
+		if got := w.draining(fixture.Now) != nil; got != tc.want {
+			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
 func TestANewServiceMayWaitForQuotaThatOtherServicesFree(t *testing.T) {
 	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, stackQuotaGrace: true} {
 		w := Workloads{

@@ -3,9 +3,11 @@ package rollout
 import (
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 )
@@ -19,6 +21,29 @@ func (w Workloads) stopping(service string) bool {
 // another second, and evicted pods are not removed at all.
 func alive(p corev1.Pod) bool {
 	return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
+}
+
+// lostAfter is how long a pod may exceed its grace period before its node is considered lost.
+const lostAfter = 30 * time.Second
+
+// draining returns a pod that is still exiting after its Deployment was scaled down, or nil. It ignores the services that stay stopped.
+func (w Workloads) draining(now time.Time) *corev1.Pod {
+	for _, pod := range w.pods {
+		lost := pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > lostAfter
+		if alive(pod) && !lost && w.scaledDown(&pod) && !slices.Contains(w.stopped, pod.Labels[names.LabelService]) {
+			return &pod
+		}
+	}
+	return nil
+}
+
+// scaledDown reports whether a pod's Deployment has no replicas, or the pod was detached from it.
+func (w Workloads) scaledDown(pod *corev1.Pod) bool {
+	i := slices.IndexFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(pod, &rs) })
+	if i < 0 {
+		return metav1.GetControllerOf(pod) == nil && pod.DeletionTimestamp != nil
+	}
+	return slices.ContainsFunc(w.deployments, func(d appsv1.Deployment) bool { return metav1.IsControlledBy(&w.replicaSets[i], &d) && !wantsPod(&d) })
 }
 
 // needsStopped reports whether a Deployment depends on a stopped service. Such a Deployment may wait or fail indefinitely, which is the
