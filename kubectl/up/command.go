@@ -109,7 +109,6 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 // DownCommand returns the down command.
 func DownCommand(c *client.Client) *cobra.Command {
 	o := &Down{Writer: applyenv.Writer{Caller: c}}
-	var stopTimeout int
 	cmd := &cobra.Command{
 		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Stop the environment of this directory's compose file, and keep its volumes",
@@ -125,14 +124,11 @@ func DownCommand(c *client.Client) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args
-			if cmd.Flags().Changed("stop-timeout") {
-				o.StopTimeout = &stopTimeout
-			}
 			return o.Run(cmd.Context())
 		},
 	}
 	o.Files.AddFlags(cmd)
-	cmd.Flags().IntVarP(&stopTimeout, "stop-timeout", "t", 0, "Kill the services that have not exited after `SECONDS` (default: each service's stop_grace_period)")
+	cmd.Flags().FuncP("stop-timeout", "t", "Kill the services that have not exited after `SECONDS` (default: each service's stop_grace_period)", o.setStopTimeout)
 	cmd.Flags().BoolVarP(&o.Volumes, "volumes", "v", false, "Delete the environment, with its volumes and its Secret")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask before deleting")
 	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "With --volumes, skip the final backup")

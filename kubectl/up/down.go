@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -37,9 +38,6 @@ func (o *Down) Run(ctx context.Context) error {
 	if o.SkipBackup && !o.Volumes {
 		return terminal.UsageError("--skip-backup requires --volumes: \"down\" alone deletes nothing")
 	}
-	if t := o.StopTimeout; t != nil && (*t < 0 || *t > runtimev1.MaxStopSeconds) {
-		return terminal.UsageError(fmt.Sprintf("-t must be between 0 and %d seconds", runtimev1.MaxStopSeconds))
-	}
 	if stopped, err := o.stopServices(ctx); stopped || err != nil {
 		return err
 	}
@@ -68,6 +66,15 @@ func (o *Down) Run(ctx context.Context) error {
 		return err
 	}
 	return secretsOf(ctx, &role{caller: o.Caller}, e).remove(ctx)
+}
+
+func (o *Down) setStopTimeout(value string) error {
+	seconds, err := strconv.Atoi(value)
+	if err != nil || seconds < 0 || seconds > runtimev1.MaxStopSeconds {
+		return fmt.Errorf("specify a whole number of seconds between 0 and %d", runtimev1.MaxStopSeconds)
+	}
+	o.StopTimeout = &seconds
+	return nil
 }
 
 func (o *Down) stop() power.Change {
