@@ -64,7 +64,6 @@ func TestAStopWithATimeoutDeletesThePodAfterItsOwners(t *testing.T) {
 		"WithoutThePermission":     {denied: true, want: []string{"*v1.Deployment Orphan"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
 			web := service("web")
 			if tc.hook {
 				web.PreStop = []steading.LifecycleHook{{Command: []string{"true"}}}
