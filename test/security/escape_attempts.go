@@ -105,7 +105,6 @@ func allowed() map[string]attempt {
 // onRunners returns the attempts on runner namespaces. The namespace esc-ci is assigned to the tenant.
 func onRunners() map[string]attempt {
 	return map[string]attempt{
-		// refuse-runners-for asks RBAC for a permission of its own, which a role with wildcards includes. cluster/install tests the policy.
 		"runners/take a namespace": {reason: "An operator says where jobs run.", as: owner, do: create("apiVersion: v1\nkind: Namespace\nmetadata: {name: esc-taken, labels: {steading.dev/runners-for: esc}}"), by: []string{rbac}},
 		"runners/open the network": {reason: "Jobs would be reached, and reach what they may not.", as: owner, do: create(networkPolicy("esc-ci", "steading-open")), by: []string{rbac, runnersGuarded}},
 		"runners/read credentials": {reason: "They are a runner's own.", as: owner, do: list("Secret.v1 esc-ci/"), by: []string{rbac}},

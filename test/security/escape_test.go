@@ -13,6 +13,7 @@ var notOnTenants = []string{
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
 	"refuse-other-accounts",        // It restricts only the registrar, and cluster/install tests it.
 	"refuse-unknown-needs",         // It catches a mistake, and is not a security control.
+	"refuse-runners-for",           // It asks RBAC for a permission, which a role with wildcards includes. cluster/install tests it.
 	"refuse-reserved-tenant-names", // The policy's list is empty until an operator fills it.
 	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets", "refuse-deleting-tenant-namespaces",
 }
