@@ -25,6 +25,10 @@ const AddressVariable = "STEADING_POD_IP"
 // TimeoutVariable holds the timeout of one check in seconds. If it is unset, the timeout is ten seconds.
 const TimeoutVariable = "STEADING_READY_TIMEOUT"
 
+// CannotConnect is part of the error of a check that could not open a connection, whether the connection was refused or timed out. The
+// installer reads it to verify that a network policy blocks a connection.
+const CannotConnect = "dial tcp"
+
 const (
 	// Period is how often a check runs once it has passed.
 	Period = 10 * time.Second
@@ -86,6 +90,10 @@ func (p Probe) check(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	err := p.Check(ctx)
+	// If the connection itself times out, a faster check or a longer timeout would not help.
+	if network, ok := errors.AsType[*net.OpError](err); ok && network.Op == "dial" {
+		return err
+	}
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return fmt.Errorf("the check did not finish within %s: make it faster, or raise ready.timeoutSeconds", timeout)
 	}

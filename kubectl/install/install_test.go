@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"helm.sh/helm/v3/pkg/chart/loader"
@@ -14,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/steading-dev/steading/agent/probe"
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/doctor"
@@ -246,11 +248,26 @@ func TestUninstallPlansOnlySteadingsObjects(t *testing.T) {
 		want(t, "uninstall --yes", "nothing was changed", "kubectl steading delete acme/shop")
 }
 
+// blockedProbeMessage returns the error of the agent's port check when its connection times out.
+func blockedProbeMessage(t *testing.T) string {
+	t.Helper()
+	now := time.Now()
+	p := probe.Probe{
+		Check: probe.Port("127.0.0.1:0"), Timeout: -time.Second, Marker: filepath.Join(t.TempDir(), "passed"),
+		Now: func() time.Time { return now }, Sleep: func(time.Duration) { now = now.Add(probe.Period) },
+	}
+	err := p.Answer(t.Context())
+	if err == nil {
+		t.Fatal("the check passed after its deadline")
+	}
+	return err.Error()
+}
+
 func TestNetworkProbePassesOnlyIfTheConnectionIsBlocked(t *testing.T) {
 	ended := func(name string, code int32, message string) []corev1.ContainerStatus {
 		return []corev1.ContainerStatus{{Name: name, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code, Message: message}}}}
 	}
-	const timeout = "dial tcp 10.0.0.7:9100: i/o timeout"
+	timeout := blockedProbeMessage(t)
 	for want, status := range map[string]corev1.PodStatus{
 		"":                              {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 1, timeout)},
 		"is trying to connect":          {InitContainerStatuses: ended(toOpen, 0, "")},

@@ -121,7 +121,7 @@ func evaluateProbe(pod *corev1.Pod) error {
 		case ended.ExitCode == 0:
 			return finalError{errors.New("a pod in another namespace connected to the test environment, so tenants would not be isolated. " +
 				"Make the network plugin enforce NetworkPolicies: see docs/operate/clusters.md")}
-		case strings.Contains(ended.Message, "dial tcp"):
+		case strings.Contains(ended.Message, probe.CannotConnect):
 			return nil
 		default:
 			return finalError{fmt.Errorf("the network test pod exited with code %d: %s", ended.ExitCode, cmp.Or(ended.Message, ended.Reason))}
