@@ -45,7 +45,8 @@ func TestCertificatesAreIssuedWithHTTP01(t *testing.T) {
 // wantNoWrite runs install again, with and without its flags, and expects it to change nothing.
 func (c *cluster) wantNoWrite(t *testing.T) {
 	t.Helper()
-	const written = `kubectl get secrets -n crossplane-system -l owner=helm -o jsonpath='{..resourceVersion}'; kubectl get tenants -A -o jsonpath='{..generation}'`
+	const written = `kubectl get secrets -n crossplane-system -l owner=helm -o jsonpath='{.items[*].metadata.resourceVersion}'
+		kubectl get tenants -A -o jsonpath=' {.items[*].metadata.generation}'`
 	before := c.run(t, written)
 	c.run(t, install+c.flags, "Nothing was changed")
 	c.run(t, "kubectl steading install", "Nothing was changed")
