@@ -15,26 +15,30 @@ import (
 )
 
 // TestWebUIWithAThousandEnvironments measures the time from the command's start until a running browser shows the list. It checks the
-// command's memory, but only logs the times, because other tests share the machine.
+// memory that the command allocates. It only logs the times, because other tests share the machine, and the total resident memory, most of
+// which is the memory-mapped binary.
 func TestWebUIWithAThousandEnvironments(t *testing.T) {
 	b := browser.Start(t)
 	b.Screen(t, 1280, 800, "light")
 	var times []time.Duration
-	var peak uint64
+	var resident, allocated uint64
 	for range 11 {
 		sight, memory := visit(t, b)
-		times, peak = append(times, sight.Round(time.Millisecond)), max(peak, memory)
+		times = append(times, sight.Round(time.Millisecond))
+		resident = max(resident, memory.VmHWM)
+		allocated = max(allocated, memory.VmHWM-memory.RssFile)
 	}
 	slices.Sort(times)
-	t.Logf("first sight: fastest %s, median %s, slowest %s; peak memory %.1f MiB", times[0], times[len(times)/2], times[len(times)-1], float64(peak)/(1<<20))
-	if peak > 50<<20 {
-		t.Error("the command needs more than 50 MiB")
+	t.Logf("first sight: fastest %s, median %s, slowest %s", times[0], times[len(times)/2], times[len(times)-1])
+	t.Logf("peak memory: %.1f MiB, and %.1f MiB without the binary", float64(resident)/(1<<20), float64(allocated)/(1<<20))
+	if allocated > 20<<20 {
+		t.Error("the command allocates more than 20 MiB")
 	}
 }
 
 // visit starts the ui command, opens the list, filters it and opens an environment. It returns the time until the list is shown, and the
-// command's peak resident memory in bytes.
-func visit(t *testing.T, b *browser.Browser) (sight time.Duration, memory uint64) {
+// status of the command's process.
+func visit(t *testing.T, b *browser.Browser) (sight time.Duration, memory procfs.ProcStatus) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
@@ -57,5 +61,5 @@ func visit(t *testing.T, b *browser.Browser) (sight time.Duration, memory uint64
 	if err != nil {
 		t.Fatal(err)
 	}
-	return sight, status.VmHWM
+	return sight, status
 }
