@@ -34,6 +34,8 @@ const (
 	tokenSecret = "forgejo-pat"
 	// pace is the interval between the jobs that generate load.
 	pace = time.Second
+	// maxPools is the quota of pools in one tenant. All pools are in one tenant, because they share its token.
+	maxPools = 50
 	// loadedMax is each pool's maximum number of runners under load.
 	loadedMax = 20
 	// settle is the polling interval for long operations, chosen so that polling does not affect the measurement.
@@ -46,7 +48,7 @@ const (
 
 type runnersOptions struct {
 	Poll       time.Duration `default:"5s" help:"How often runner pools poll their queue, in whole seconds, at least 5."`
-	Pools      []int         `default:"1,10,100" help:"How many runner pools there are while the calls of Forgejo's API are counted, a step each, rising."`
+	Pools      []int         `default:"1,10,50" help:"How many runner pools there are while the calls of Forgejo's API are counted, a step each, rising."`
 	Window     time.Duration `default:"1m" help:"How long calls are counted, idle and under load each."`
 	Jobs       int           `default:"1000" help:"Jobs in the long queue."`
 	MaxRunners int           `default:"200" help:"Maximum of the pool that has the long queue."`
@@ -56,6 +58,8 @@ func (o runnersOptions) valid() error {
 	switch {
 	case len(o.Pools) == 0 || o.Pools[0] < 1 || !slices.IsSorted(o.Pools):
 		return fmt.Errorf("cannot measure with %v runner pools: there has to be one at least, and the numbers have to rise", o.Pools)
+	case slices.Max(o.Pools) > maxPools:
+		return fmt.Errorf("cannot measure with %d runner pools: a tenant may have at most %d", slices.Max(o.Pools), maxPools)
 	case o.Poll < 5*time.Second || o.Poll%time.Second != 0:
 		return fmt.Errorf("cannot poll every %s: it takes whole seconds, five at least", o.Poll)
 	case o.Window < o.Poll:
