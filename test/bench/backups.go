@@ -73,6 +73,19 @@ func backupCircumstances() (figures.Circumstances, error) {
 	return figures.Circumstances{Date: time.Now().UTC().Format(time.DateOnly), Machine: m, Versions: map[string]string{"Go": runtime.Version()}}, err
 }
 
+// versionOf returns the version of restic or rclone. Both print it after their name.
+func versionOf(ctx context.Context, command string) (string, error) {
+	out, err := exec.CommandContext(ctx, command, "version").Output()
+	if err != nil {
+		return "", fmt.Errorf("cannot compare backups with %s until it is installed: %w", command, err)
+	}
+	var name, version string
+	if _, err := fmt.Sscan(string(out), &name, &version); err != nil {
+		return "", fmt.Errorf("cannot read the version of %s: %w", command, err)
+	}
+	return version, nil
+}
+
 // measurePart measures only the bucket copy, the pauses or the daily backups again, and keeps the other results in b.
 func (o backupsOptions) measurePart(ctx context.Context, part string, b *figures.Backups) (err error) {
 	switch {
@@ -94,6 +107,10 @@ func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err er
 	}
 	b := &figures.Backups{MiB: o.MiB, Pairs: o.Pairs}
 	if b.Circumstances, err = backupCircumstances(); err != nil {
+		return nil, err
+	}
+	b.Versions["restic"], err = versionOf(ctx, "restic")
+	if err != nil {
 		return nil, err
 	}
 	c, err := startCopier(ctx)

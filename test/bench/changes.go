@@ -41,7 +41,7 @@ const (
 )
 
 type changesOptions struct {
-	Rounds int `name:"changes-rounds" default:"2" help:"How often a stack is created, cloned, changed and stopped."`
+	Rounds int `name:"changes-rounds" default:"3" help:"How often a stack is created, cloned, changed and stopped."`
 }
 
 // A changeRun holds the timings of common commands on a compose project, for Steading and for docker compose. The platform uses

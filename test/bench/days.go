@@ -48,6 +48,10 @@ func (o backupsOptions) measureDays(ctx context.Context) (*figures.Days, error) 
 	if err != nil {
 		return nil, err
 	}
+	circumstances.Versions["restic"], err = versionOf(ctx, "restic")
+	if err != nil {
+		return nil, err
+	}
 	c, err := startCopier(ctx)
 	if err != nil {
 		return nil, err

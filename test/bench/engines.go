@@ -53,7 +53,7 @@ func (o *options) measureEngines(ctx context.Context, r *figures.Run) (err error
 		default:
 			r.Engines.Bare, err = measureBare(ctx, o.Rounds)
 		}
-		if err == nil && o.Only == onlyEngines {
+		if err == nil {
 			err = r.Write(o.Out)
 		}
 		if err != nil {

@@ -7,11 +7,8 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
-	"os/exec"
 	"os/signal"
 	"slices"
 	"syscall"
@@ -52,32 +49,6 @@ type options struct {
 	Out     string         `default:"docs/benchmarks.json" help:"File to write what was measured to."`
 }
 
-// The parts of a run.
-const (
-	onlyEnvironments = "environments"
-	onlyBurst        = "burst"
-	onlyImages       = "images"
-	onlySSH          = "ssh"
-	onlyMCP          = "mcp"
-	onlyLogin        = "login"
-	onlyPage         = "page"
-	onlyStack        = "stack"
-	onlyChanges      = "changes"
-	onlySync         = "sync"
-	onlyBuilds       = "builds"
-	onlyForge        = "forge"
-	onlyGate         = "gate"
-	onlyEgress       = "egress"
-	onlyRunners      = "runners"
-	onlyEngines      = "engines"
-	onlyBackups      = "backups"
-	onlyBuckets      = "buckets"
-	onlyPauses       = "pauses"
-	onlyDays         = "days"
-	onlyNight        = "night"
-	onlyUsage        = "usage"
-)
-
 func main() {
 	o := &options{}
 	k := kong.Parse(o, kong.Name("bench"), kong.Description("Measures the platform against its goals."))
@@ -92,143 +63,7 @@ func (o *options) run(ctx context.Context) error {
 	if err := o.valid(); err != nil {
 		return err
 	}
-	before, err := o.before()
-	if err != nil {
-		return err
-	}
-	if o.Only == "" || o.Only == onlyUsage {
-		if before.Usage, err = measureUsage(); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyEngines {
-		if err := o.measureEngines(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyBackups {
-		if before.Backups, err = o.Backups.measure(ctx); o.Only == "" && errors.Is(err, exec.ErrNotFound) {
-			say("%v", err)
-		} else if err != nil {
-			return err
-		}
-	}
-	if o.Only == onlyBuckets || o.Only == onlyPauses || o.Only == onlyDays {
-		if err := o.Backups.measurePart(ctx, o.Only, before.Backups); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyNight {
-		if before.Night, err = o.Night.measure(ctx); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyImages {
-		if err := o.measureImages(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlySSH {
-		if err := o.measureSSH(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyMCP {
-		if err := o.measureMCP(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyLogin {
-		before.Login, err = o.Login.measure(ctx)
-		if err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyPage {
-		before.Page, err = o.Page.measure(ctx)
-		if err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyStack {
-		if err := o.measureStack(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyChanges {
-		if err := o.measureChanges(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlySync {
-		if err := o.measureSync(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyBuilds {
-		if err := o.measureBuilds(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyForge {
-		if err := o.measureForge(ctx, before); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyGate {
-		if before.Gate, err = o.Gate.measure(ctx); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyEgress {
-		before.Egress, err = o.Egress.measure(ctx)
-		if err != nil {
-			return err
-		}
-	}
-	if slices.Contains([]string{onlyForge, onlyGate, onlyEgress, onlySSH, onlyMCP, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyDays, onlyNight, onlyUsage}, o.Only) {
-		return before.Write(o.Out)
-	}
-	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
-	r.SSH, r.Gate, r.Stack, r.Usage = before.SSH, before.Gate, before.Stack, before.Usage
-	r.Sync, r.Forge = before.Sync, before.Forge
-	r.Changes = before.Changes
-	r.MCP = before.MCP
-	r.Login = before.Login
-	r.Page = before.Page
-	r.Egress = before.Egress
-	r.Builds = before.Builds
-	if o.Only == onlyRunners || o.Only == onlyBurst {
-		r = before
-	} else {
-		// Measure the function first, so that nothing else interferes with it.
-		say("measuring one call of the function")
-		if r.Function, err = measureFunction(ctx); err != nil {
-			return err
-		}
-	}
-	p, err := platform.Start(ctx, platform.Options{Name: "bench", Progress: func(line string) { say("%s", line) }})
-	if err != nil {
-		return err
-	}
-	defer p.Stop() //nolint:errcheck // Anything still running exits with this process.
-	// Measure the runners before the environments, because the runners leave nothing behind.
-	if o.Only == "" || o.Only == onlyRunners {
-		if r.Runners, err = o.measureRunners(ctx, p); err != nil {
-			return err
-		}
-	}
-	if o.Only == onlyBurst {
-		if err := o.measureBurst(ctx, p, r); err != nil {
-			return err
-		}
-	}
-	if o.Only == "" || o.Only == onlyEnvironments {
-		if err := o.measureEnvironments(ctx, p, r); err != nil {
-			return err
-		}
-	}
-	return r.Write(o.Out)
+	return measureParts(ctx, o.parts(), o.Only, o.Out)
 }
 
 func (o *options) valid() error {
@@ -244,14 +79,6 @@ func (o *options) valid() error {
 	return o.Runners.valid()
 }
 
-// before returns the previous results, if only a part is measured now.
-func (o *options) before() (*figures.Run, error) {
-	if _, err := os.Stat(o.Out); o.Only == "" || errors.Is(err, fs.ErrNotExist) {
-		return &figures.Run{}, nil
-	}
-	return figures.Read(o.Out)
-}
-
 // circumstances returns the date, machine and versions of the current measurement.
 func circumstances(ctx context.Context, p *platform.Platform) (c figures.Circumstances, err error) {
 	c.Date = time.Now().UTC().Format(time.DateOnly)
@@ -264,6 +91,9 @@ func circumstances(ctx context.Context, p *platform.Platform) (c figures.Circums
 
 // measureEnvironments measures environments on a platform that initially has none.
 func (o *options) measureEnvironments(ctx context.Context, p *platform.Platform, r *figures.Run) (err error) {
+	// Each step appends to these lists.
+	r.Ready, r.Gone, r.Tokens, r.Quiet, r.Memory = nil, nil, nil, nil, nil
+	r.Bursts, r.BurstAlone = nil, nil
 	r.Sizes = figures.Sizes{Rounds: o.Rounds, QuietMinutes: o.Quiet.Minutes()}
 	if r.Circumstances, err = circumstances(ctx, p); err != nil {
 		return err

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -20,9 +18,9 @@ import (
 // besideRclone compares the mover with rclone copy. Each copies an application's bucket to the backup server, and back into an empty
 // bucket.
 func (o backupsOptions) besideRclone(ctx context.Context) (*figures.Rclone, error) {
-	version, err := exec.CommandContext(ctx, "rclone", "version").Output()
+	version, err := versionOf(ctx, "rclone")
 	if err != nil {
-		return nil, fmt.Errorf("cannot measure buckets until rclone is installed: %w", err)
+		return nil, err
 	}
 	c, err := startCopier(ctx)
 	if err != nil {
@@ -33,7 +31,7 @@ func (o backupsOptions) besideRclone(ctx context.Context) (*figures.Rclone, erro
 	if r.Circumstances, err = backupCircumstances(); err != nil {
 		return nil, err
 	}
-	r.Versions["rclone"], _, _ = strings.Cut(strings.TrimPrefix(string(version), "rclone "), "\n")
+	r.Versions["rclone"] = version
 	if err := c.copyBucket(ctx, r); err != nil {
 		return nil, err
 	}

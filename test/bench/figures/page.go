@@ -33,7 +33,7 @@ func (p *Page) goals(t *strings.Builder) {
 func (p *Page) details(t *strings.Builder) {
 	if p != nil {
 		fmt.Fprintf(t, "\n## The hosted web UI\n\nEach user has signed in with an invitation, and sees every environment. %d environments change during the run. "+
-			"The environments are copies of a claim that has run, without backups and usage data.\n", p.Changes)
+			"The environments are copies of a running environment's claim, without backups and usage data.\n", p.Changes)
 		p.circumstances(t, "1")
 	}
 }

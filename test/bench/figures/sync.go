@@ -49,6 +49,6 @@ func (s *Sync) goals(t *strings.Builder) {
 func (s *Sync) details(t *strings.Builder) {
 	if s != nil {
 		t.WriteString("\n## File sync on a real node\n")
-		s.circumstances(t, fmt.Sprintf("%d of each copy, and four times as many edits", s.Rounds))
+		s.circumstances(t, fmt.Sprintf("%d of each sync, and %d edits", s.Rounds, 4*s.Rounds))
 	}
 }
