@@ -3829,6 +3829,11 @@ spec:
                       description: Component that the volume belonged to. Empty if
                         it was an entry of spec.volumes.
                       type: string
+                    inUse:
+                      description: |-
+                        InUse is true in an Environment's status until the change that removed the volume from spec.volumes has been deployed. The previous
+                        version may still mount the volume, so it is not purged.
+                      type: boolean
                     name:
                       description: Name of the volume claim.
                       type: string

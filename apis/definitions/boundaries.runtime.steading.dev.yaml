@@ -351,6 +351,8 @@ schema:
                 properties:
                   component:
                     type: string
+                  inUse:
+                    type: boolean
                   name:
                     type: string
                   size: {}

@@ -1599,6 +1599,8 @@ schema:
             properties:
               component:
                 type: string
+              inUse:
+                type: boolean
               name:
                 type: string
               size: {}

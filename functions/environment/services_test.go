@@ -1,6 +1,7 @@
 package environment_test
 
 import (
+	"slices"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -69,6 +70,55 @@ func TestServicesWithoutARuntimeRunUnexposedAndKeepTheirVolumes(t *testing.T) {
 	if len(kept) != 1 || kept[0].Name != "acme-devops-volume-old" {
 		t.Errorf("kept volumes %+v", kept)
 	}
+}
+
+func TestVolumeIsPurgedOnlyAfterItsRemovalIsDeployed(t *testing.T) {
+	spec := steading.EnvironmentSpec{
+		Type: steading.TypeRuntime, State: steading.StateRunning,
+		Services: []steading.Service{{Name: "web", Image: "nginx"}}, Volumes: []steading.Volume{{Name: "data"}},
+	}
+	l := begin(t, spec)
+	admit := func() {
+		edit(t, l.in, placement, func(p *runtimev1.Placement) {
+			grant(p)
+			p.Status.AtProvider.Grant.Workspace = &runtimev1.GrantedWorkspace{
+				Digest: p.Spec.ForProvider.Request.Workspace.Digest, Services: &[]runtimev1.GrantedService{{Name: "web"}},
+			}
+		})
+		l.run()
+	}
+	wantPurged := func(when string, want ...string) {
+		t.Helper()
+		edit(t, l.run().in, boundary, func(b *runtimev1.Boundary) {
+			if got := b.Spec.ForProvider.Purge; !slices.Equal(got, want) {
+				t.Errorf("%s, the Boundary purges %v, want %v", when, got, want)
+			}
+		})
+	}
+	admit()
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) {
+		ready(b)
+		b.Status.AtProvider.KeptVolumes = []steading.KeptVolume{{Name: "acme-devops-volume-data", UID: "data"}, {Name: "acme-devops-volume-old", UID: "old"}}
+	})
+	edit(t, l.in, release, deployed)
+	before := l.run().status()
+
+	spec.Volumes = nil
+	l.in.Composite = composite(t, spec, before)
+	l.in.Composite.SetAnnotations(map[string]string{names.AnnotationPurgeVolumes: "data,old"})
+	l.run()
+	admit()
+	edit(t, l.in, release, func(r *runtimev1.Release) { r.Generation++ })
+	wantPurged("during the rollout", "old")
+
+	l.releaseSays(runtimev1.ReleaseRolledBack, steading.ReasonRolledBack, "the change failed")
+	wantPurged("after the rollback", "old")
+	if kept := l.status().KeptVolumes; len(kept) != 2 || !kept[0].InUse || kept[1].InUse {
+		t.Errorf("got the kept volumes %+v, want only the first in use", kept)
+	}
+
+	edit(t, l.in, release, deployed)
+	wantPurged("after the deployment", "data", "old")
 }
 
 func TestARestartThatComesWithAChangeWaitsForItsAdmission(t *testing.T) {

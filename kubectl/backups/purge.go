@@ -55,7 +55,8 @@ func purgeCommand(c *client.Client) *cobra.Command {
 	})
 }
 
-// keptVolumes returns the retained volumes that match the given volume or component names. Each name must match at least one volume.
+// keptVolumes returns the retained volumes that match the given volume or component names. Each name must match at least one volume,
+// and none that is in use.
 func keptVolumes(e *steading.Environment, words []string) (found []steading.KeptVolume, _ error) {
 	var all []string
 	unused := slices.Clone(words)
@@ -65,9 +66,14 @@ func keptVolumes(e *steading.Environment, words []string) (found []steading.Kept
 		meant := func(word string) bool {
 			return word != "" && (word == v.Name || word == v.Component || v.Component == "" && names.VolumeClaim(tenant, word) == v.Name)
 		}
-		if slices.ContainsFunc(words, meant) {
-			found, unused = append(found, v), slices.DeleteFunc(unused, meant)
+		if !slices.ContainsFunc(words, meant) {
+			continue
 		}
+		if v.InUse {
+			return nil, fmt.Errorf("volume %s may still be mounted, because the change that removes it has not been deployed. "+
+				"Wait for that change, or correct it if it has failed: kubectl steading why %s", v.Name, client.NameOf(e))
+		}
+		found, unused = append(found, v), slices.DeleteFunc(unused, meant)
 	}
 	switch {
 	case len(all) == 0:

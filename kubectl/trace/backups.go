@@ -23,6 +23,9 @@ func (r *chainBuilder) data(ctx context.Context, e *steading.Environment) {
 		if v.Component == "" {
 			from = "removed from spec.volumes"
 		}
+		if v.InUse {
+			from += ", in use until that change is deployed"
+		}
 		r.fact("Kept volume", fmt.Sprintf("%s, %s, %s", v.Name, &v.Size, from))
 	}
 }
