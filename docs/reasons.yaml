@@ -358,7 +358,7 @@ DeployFailed:
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
   means: The change failed, and the previous version is running.
-  do: "Correct the claim. To retry the same change, revert it first. For a preview, run its CI job again. Read the failed version's log: `{logs} --rolled-back`"
+  do: Fix the cause in the message. To retry the same change, revert it first. For a preview, run its CI job again. {failedlog}
 ImagePull:
   conditions: [ComponentsDeployed, Deployed]
   means: The image cannot be pulled.

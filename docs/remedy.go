@@ -11,9 +11,11 @@ type Subject struct {
 	LogArguments string
 	// Service is the name of the service, or empty for the runtime.
 	Service string
+	// NeverStarted is true if a change was rolled back before the container ran, so that it has no log.
+	NeverStarted bool
 }
 
-// Expand replaces the placeholders {logs}, {container}, {check} and {image} in a remedy.
+// Expand replaces the placeholders {logs}, {failedlog}, {container}, {check} and {image} in a remedy.
 func (s Subject) Expand(remedy string) string {
 	container, check, image := "the runtime", "`spec.runtime.ready`", "the image's name and tag (`spec.runtime.image` or `spec.version`)"
 	if s.Service != "" {
@@ -22,5 +24,10 @@ func (s Subject) Expand(remedy string) string {
 		image = "the name and tag of the image of " + container
 	}
 	logs := "kubectl steading logs " + cmp.Or(s.LogArguments, "NAME")
-	return strings.NewReplacer("{logs}", logs, "{container}", container, "{check}", check, "{image}", image).Replace(remedy)
+	failedLog := "If the failed version has started, read its log: `" + logs + " --rolled-back`"
+	if s.NeverStarted {
+		failedLog = ""
+	}
+	placeholders := strings.NewReplacer("{logs}", logs, "{failedlog}", failedLog, "{container}", container, "{check}", check, "{image}", image)
+	return strings.TrimSpace(placeholders.Replace(remedy))
 }

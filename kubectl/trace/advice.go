@@ -54,7 +54,11 @@ func adviceFor(cause *Cause, s Summary) string {
 	case cause.Reason == string(steading.ServiceFailed) && subject.Service == "": // Other parts than services also have this reason.
 		return ""
 	}
-	reason := cmp.Or(string(sameRemedy[cause.Reason]), cause.Reason)
+	return remedyOf(cmp.Or(string(sameRemedy[cause.Reason]), cause.Reason), subject)
+}
+
+// remedyOf returns the manual's remedy for a condition reason as plain text.
+func remedyOf(reason string, subject docs.Subject) string {
 	return strings.ReplaceAll(subject.Expand(manual()[reason].Do), "`", "")
 }
 

@@ -32,11 +32,6 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	switch xpv2.ConditionReason(cause.Reason) {
 	case xpv2.ReasonReconcileError:
 		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
-	case steading.ReasonRolledBack:
-		if strings.Contains(cause.Message, "requested: requests.storage=") { // The change has no log, because its pods have never started.
-			cause.Advice = "The volumes need more storage than the environment has. Raise spec.size.storage (--storage), " +
-				"or delete a retained volume that status lists: kubectl steading purge " + s.Tenant + "/" + s.Name + " VOLUME"
-		}
 	case steading.ReasonRollingOut:
 		if end := path[len(path)-1]; end.isPendingPod() {
 			cause.Message = cmp.Or(end.Message, cause.Message)

@@ -162,15 +162,3 @@ func TestRemediesUseOnlyDefinedPlaceholders(t *testing.T) {
 		}
 	}
 }
-
-func TestAdviceAfterARollbackNamesALogOnlyIfPodsHaveRun(t *testing.T) {
-	for message, want := range map[string]string{
-		"service web exited with code 1":                                  "logs acme/web --rolled-back",
-		"exceeded quota: steading-quota, requested: requests.storage=5Gi": "kubectl steading purge acme/web VOLUME",
-	} {
-		deployed := Part{Name: "Deployed", State: Broken, Reason: "RolledBack", Message: message}
-		if cause := causeOf(Summary{Tenant: "acme", Name: "web", State: Broken}, []Part{deployed}, Part{}); !strings.HasSuffix(cause.Advice, want) {
-			t.Errorf("%s: got %q", message, cause.Advice)
-		}
-	}
-}

@@ -51,6 +51,7 @@ func read(ctx context.Context, c *client.Client, claim client.Claim) *chainBuild
 	r.Cause = causeOf(s, conditions, r.Root)
 	if e, ok := claim.(*steading.Environment); ok {
 		adviseOnRestore(r.Cause, e.Status)
+		adviseOnRollback(r.Cause, s, e.Status.Rollback)
 	}
 	return r
 }

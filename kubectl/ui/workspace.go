@@ -72,7 +72,7 @@ func newWorkspace(e *steading.Environment, s trace.Summary) *workspace {
 	for _, seen := range e.Status.Services {
 		w.Services = append(w.Services, service{Name: seen.Name, Phase: string(seen.State), State: trace.StateOfService(seen.State), Log: logOf(seen.Name)})
 	}
-	if e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack {
+	if e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack && trace.MayHaveLog(e.Status.Rollback) {
 		w.RolledBackLog = logOf(names.RuntimeContainer) + "&" + paramRolledBack + "=true"
 	}
 	if e.Spec.Builder != nil {
