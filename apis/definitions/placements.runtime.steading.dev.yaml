@@ -193,6 +193,10 @@ schema:
                   type: integer
                 version:
                   type: string
+                volumes:
+                  items:
+                    type: string
+                  type: array
               type: object
             exposure:
               properties:

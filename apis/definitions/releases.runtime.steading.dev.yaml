@@ -723,6 +723,10 @@ schema:
                   type: integer
                 version:
                   type: string
+                volumes:
+                  items:
+                    type: string
+                  type: array
               type: object
             digests:
               additionalProperties:
@@ -785,6 +789,10 @@ schema:
                   type: integer
                 version:
                   type: string
+                volumes:
+                  items:
+                    type: string
+                  type: array
               type: object
             reason:
               type: string

@@ -15,8 +15,8 @@ type KeptVolume struct {
 	Size resource.Quantity `json:"size"`
 	// UID of the volume claim. The Environment's annotation steading.dev/purge-volumes deletes the volumes whose UIDs it lists.
 	UID types.UID `json:"uid"`
-	// InUse is true in an Environment's status until the change that removed the volume from spec.volumes has been deployed. The previous
-	// version may still mount the volume, so it is not purged.
+	// InUse is true in an Environment's status while an earlier version mounts the volume, or would mount it again if the current change
+	// is rolled back. A volume that is in use is not purged.
 	// +optional
 	InUse bool `json:"inUse,omitempty"`
 }

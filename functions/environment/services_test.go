@@ -72,7 +72,7 @@ func TestServicesWithoutARuntimeRunUnexposedAndKeepTheirVolumes(t *testing.T) {
 	}
 }
 
-func TestVolumeIsPurgedOnlyAfterItsRemovalIsDeployed(t *testing.T) {
+func TestVolumeIsNotPurgedWhileAnEarlierVersionMayMountIt(t *testing.T) {
 	spec := steading.EnvironmentSpec{
 		Type: steading.TypeRuntime, State: steading.StateRunning,
 		Services: []steading.Service{{Name: "web", Image: "nginx"}}, Volumes: []steading.Volume{{Name: "data"}},
@@ -100,7 +100,10 @@ func TestVolumeIsPurgedOnlyAfterItsRemovalIsDeployed(t *testing.T) {
 		ready(b)
 		b.Status.AtProvider.KeptVolumes = []steading.KeptVolume{{Name: "acme-devops-volume-data", UID: "data"}, {Name: "acme-devops-volume-old", UID: "old"}}
 	})
-	edit(t, l.in, release, deployed)
+	edit(t, l.in, release, func(r *runtimev1.Release) {
+		deployed(r)
+		r.Status.AtProvider.Deployed.Volumes = &[]string{"acme-devops-volume-data"}
+	})
 	before := l.run().status()
 
 	spec.Volumes = nil
@@ -116,6 +119,24 @@ func TestVolumeIsPurgedOnlyAfterItsRemovalIsDeployed(t *testing.T) {
 	if kept := l.status().KeptVolumes; len(kept) != 2 || !kept[0].InUse || kept[1].InUse {
 		t.Errorf("got the kept volumes %+v, want only the first in use", kept)
 	}
+
+	setState := func(state steading.EnvironmentState) {
+		spec.State = state
+		l.in.Composite = composite(t, spec, l.status())
+		l.in.Composite.SetAnnotations(map[string]string{names.AnnotationPurgeVolumes: "data,old"})
+		l.run()
+		admit()
+	}
+	setState(steading.StateStopped)
+	edit(t, l.in, release, func(r *runtimev1.Release) {
+		ran := r.Status.AtProvider.Deployed
+		deployed(r)
+		r.Status.AtProvider.Ran = ran
+	})
+	wantPurged("after a stop", "data", "old")
+
+	setState(steading.StateRunning)
+	wantPurged("during a start", "old")
 
 	edit(t, l.in, release, deployed)
 	wantPurged("after the deployment", "data", "old")

@@ -71,7 +71,7 @@ func keptVolumes(e *steading.Environment, words []string) (found []steading.Kept
 		}
 		if v.InUse {
 			return nil, fmt.Errorf("volume %s may still be mounted, because the change that removes it has not been deployed. "+
-				"Wait for that change, or correct it if it has failed: kubectl steading why %s", v.Name, client.NameOf(e))
+				"Wait for that change. If it has failed, correct it or stop the environment: kubectl steading why %s", v.Name, client.NameOf(e))
 		}
 		found, unused = append(found, v), slices.DeleteFunc(unused, meant)
 	}

@@ -275,12 +275,25 @@ type Deployed struct {
 	// ExtendedResources that the environment's class provided in this deployment.
 	// +optional
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
+	// Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
+	// was recorded before v0.7.0.
+	// +optional
+	// +listType=atomic
+	Volumes *[]string `json:"volumes,omitempty"` // A pointer keeps the type comparable.
 	// Revision of the Helm release that was deployed.
 	Revision int64 `json:"revision"`
 	// Made is when the Helm revision was created. It distinguishes revisions with the same number, because revision numbers restart at 1 if
 	// the namespace is deleted and the release is reinstalled.
 	// +optional
 	Made *metav1.Time `json:"made,omitempty"`
+}
+
+// GetVolumes returns Volumes. The deployment may be nil.
+func (d *Deployed) GetVolumes() []string {
+	if d == nil || d.Volumes == nil {
+		return nil
+	}
+	return *d.Volumes
 }
 
 // StepTo describes the transition from deployment d to the given version and power state. d is nil before the first deployment.

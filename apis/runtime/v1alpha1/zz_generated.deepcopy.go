@@ -977,6 +977,15 @@ func (in *Deployed) DeepCopyInto(out *Deployed) {
 			}
 		}
 	}
+	if in.Volumes != nil {
+		in, out := &in.Volumes, &out.Volumes
+		*out = new([]string)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]string, len(*in))
+			copy(*out, *in)
+		}
+	}
 	if in.Made != nil {
 		in, out := &in.Made, &out.Made
 		*out = (*in).DeepCopy()

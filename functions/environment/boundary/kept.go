@@ -7,7 +7,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
@@ -19,7 +18,7 @@ func keptVolumes(e *observed.Environment) (all []steading.KeptVolume) {
 	}
 	for _, v := range e.Boundary.Status.AtProvider.KeptVolumes {
 		if !e.ClaimsComponent(v.Component) && e.Components[v.Component] == nil && !listsVolume(e, v.Name) {
-			v.InUse = mayBeMounted(e, v)
+			v.InUse = mayBeMounted(e.Release, v.Name)
 			all = append(all, v)
 		}
 	}
@@ -36,17 +35,14 @@ func listsVolume(e *observed.Environment, claim string) bool {
 	return slices.ContainsFunc(listed, func(v steading.Volume) bool { return names.VolumeClaim(e.ID.Tenant, v.Name) == claim })
 }
 
-// mayBeMounted reports whether the previous version may mount a volume that the Release's spec no longer lists. That version runs during a
-// rollout and after a rollback. The Release does not record its volumes, so a volume counts as unused once a deployment without it has
-// succeeded.
-func mayBeMounted(e *observed.Environment, v steading.KeptVolume) bool {
-	if v.Component != "" || e.Release == nil || e.Release.Status.AtProvider.Deployed == nil {
+// mayBeMounted reports whether a volume belongs to the current deployment, or to the deployment that a failed start is rolled back to.
+func mayBeMounted(r *runtimev1.Release, claim string) bool {
+	if r == nil {
 		return false
 	}
-	o := e.Release.Status.AtProvider
-	deployed := o.State == runtimev1.ReleaseDeployed && o.Paused == "" && !compose.IsStale(e.Release)
-	wasUnused := slices.ContainsFunc(e.Status.KeptVolumes, func(before steading.KeptVolume) bool { return before.UID == v.UID && !before.InUse })
-	return !deployed && !wasUnused
+	o := r.Status.AtProvider
+	starting := r.Spec.ForProvider.Power != steading.PowerStopped
+	return slices.Contains(o.Deployed.GetVolumes(), claim) || starting && slices.Contains(o.Ran.GetVolumes(), claim)
 }
 
 // purge returns the UIDs of the retained volumes whose deletion the claim requests.

@@ -865,8 +865,8 @@ spec:
                           type: string
                         inUse:
                           description: |-
-                            InUse is true in an Environment's status until the change that removed the volume from spec.volumes has been deployed. The previous
-                            version may still mount the volume, so it is not purged.
+                            InUse is true in an Environment's status while an earlier version mounts the volume, or would mount it again if the current change
+                            is rolled back. A volume that is in use is not purged.
                           type: boolean
                         name:
                           description: Name of the volume claim.

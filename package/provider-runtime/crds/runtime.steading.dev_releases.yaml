@@ -1650,6 +1650,14 @@ spec:
                         description: Version of the runtime, or of the component's
                           chart.
                         type: string
+                      volumes:
+                        description: |-
+                          Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
+                          was recorded before v0.7.0.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
                     required:
                     - caps
                     - power
@@ -1792,6 +1800,14 @@ spec:
                         description: Version of the runtime, or of the component's
                           chart.
                         type: string
+                      volumes:
+                        description: |-
+                          Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
+                          was recorded before v0.7.0.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
                     required:
                     - caps
                     - power

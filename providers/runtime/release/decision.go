@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -200,6 +201,9 @@ func (s observation) rollbackTarget() *helm.Record {
 	before := s.rollbackDeployment()
 	if before != nil && before.Power == steading.PowerStopped || s.volumes.GetLoss() != "" {
 		return nil
+	}
+	if slices.ContainsFunc(before.GetVolumes(), s.isMissing) {
+		return nil // A volume was purged, and the earlier revision would start on an empty one.
 	}
 	// The cluster would reject the pods of a revision with another class, and the pods of another egress proxy could not resolve names.
 	good := s.history.Good(before)

@@ -21,7 +21,7 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 		st.Revision = last.Revision
 	}
 	if v.served {
-		if err := e.served(ctx, mg, *s.history.Last(), v); err != nil {
+		if err := e.served(ctx, mg, s, v); err != nil {
 			return err
 		}
 	}
@@ -43,11 +43,14 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 }
 
 // served records a completed rollout in the status and in usage events.
-func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.Record, v decision) error {
-	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
+func (e *external) served(ctx context.Context, mg *v1alpha1.Release, s observation, v decision) error {
+	p, st, last := mg.Spec.ForProvider, &mg.Status.AtProvider, *s.history.Last()
 	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps, Class: p.Class.GetName()}
 	if extended := maps.Clone(p.Class.GetExtendedResources()); len(extended) > 0 {
 		now.ExtendedResources = &extended
+	}
+	if volumes := s.volumesWithData(); len(volumes) > 0 {
+		now.Volumes = &volumes
 	}
 	if v.state != v1alpha1.ReleaseDeployed {
 		before := rolledBackTo(*st, last)

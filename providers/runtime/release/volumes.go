@@ -133,6 +133,21 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	return nil
 }
 
+// volumesWithData returns the names of the PersistentVolumeClaims that the requested stack lists and that contain data.
+func (s observation) volumesWithData() (claims []string) {
+	for _, v := range s.parameters.Workspace.GetStack().Volumes {
+		if claim := names.VolumeClaim(s.parameters.Identity.Tenant, v.Name); !s.isMissing(claim) {
+			claims = append(claims, claim)
+		}
+	}
+	return claims
+}
+
+// isMissing reports whether the named PersistentVolumeClaim is not among the Release's intact volumes.
+func (s observation) isMissing(claim string) bool {
+	return !slices.ContainsFunc(s.volumes.With(""), func(v v1alpha1.RecordedVolume) bool { return v.Name == claim })
+}
+
 // forVolumes overrides a decision while a volume is lost or being deleted, and allows no deployment other than a stop. Any other deployment
 // would terminate the pod that still holds the files of a deleted volume, or would start a pod on an empty volume.
 func (s observation) forVolumes(v decision) decision {

@@ -1,6 +1,7 @@
 package release
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -154,6 +155,50 @@ func TestAVolumeThatAChangeRemovesIsNotReportedAsLost(t *testing.T) {
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.Volumes != nil || st.State != v1alpha1.ReleaseDeployed {
 		t.Errorf("have %+v with %+v", st, st.Volumes)
+	}
+}
+
+func TestAFailedStartIsRolledBackOnlyIfTheEarlierVolumesExist(t *testing.T) {
+	withVolumes := func(p *v1alpha1.ReleaseParameters) {
+		p.Workspace = &v1alpha1.Workspace{Stack: &v1alpha1.Stack{Volumes: []steading.Volume{{Name: "data"}, {Name: "unbound"}}}}
+	}
+	for name, tc := range map[string]struct {
+		purge bool
+		want  v1alpha1.ReleaseState
+	}{
+		"Retained": {want: v1alpha1.ReleaseRolledBack},
+		"Purged":   {purge: true, want: v1alpha1.ReleaseFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			labels := helm.IdentityLabels(id)
+			labels[names.LabelVolume] = "data"
+			data := bound("acme-devops-volume-data", "data", labels)
+			w := newWorld(t, data)
+			w.want(fixture.Parameters("1", withVolumes))
+			w.runs(nil)
+			w.settle()
+			if got := w.mg.Status.AtProvider.Deployed.GetVolumes(); !slices.Equal(got, []string{data.Name}) {
+				t.Fatalf("the deployment records the volumes %v, want only %s", got, data.Name)
+			}
+			w.want(fixture.Parameters("2", fixture.Stopped))
+			w.runs(nil)
+			w.settle()
+			if tc.purge {
+				w.lose(data)
+				w.settle()
+			}
+
+			w.want(fixture.Parameters("2"))
+			w.pass()
+			<-w.enqueued
+			w.runs(new(fixture.WaitingFor("ErrImagePull", "r/devops:2: not found", nil)))
+			w.pass()
+			w.clock.Step(2 * time.Minute)
+			w.settle()
+			if st := w.mg.Status.AtProvider; st.State != tc.want || !strings.Contains(st.Message, "not found") {
+				t.Errorf("got the state %s with the message %q, want %s with the cause", st.State, st.Message, tc.want)
+			}
+		})
 	}
 }
 
