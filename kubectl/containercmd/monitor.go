@@ -2,6 +2,7 @@ package containercmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 )
@@ -54,6 +56,8 @@ type Monitor struct {
 	reported map[string]bool
 	// lastAnswer is the time of the last successful listing of the pods, or zero if there was none.
 	lastAnswer time.Time
+	// tokenRejected is true if the last poll failed because the cluster rejected its token.
+	tokenRejected bool
 }
 
 // An Observation is the result of one poll of a [Monitor].
@@ -130,8 +134,14 @@ func (m *Monitor) Close() {
 
 // unlessTransient returns nil for an error that may be temporary, such as a lost connection, so that the caller polls again. It returns err
 // if access is denied, ctx is done, or the outage has lasted longer than outageLimit.
+//
+// A rejected token is tolerated once, because the platform revokes all tokens of an environment when one user loses access. The next poll
+// requests a new token, which either succeeds or fails with the reason.
 func (m *Monitor) unlessTransient(ctx context.Context, err error) error {
-	if ctx.Err() != nil || kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) || time.Since(m.lastAnswer) > outageLimit {
+	rejectedAgain := m.tokenRejected && kerrors.IsUnauthorized(err)
+	m.tokenRejected = kerrors.IsUnauthorized(err)
+	denied := rejectedAgain || kerrors.IsForbidden(err) || errors.As(err, new(signinproto.RefusedError))
+	if ctx.Err() != nil || denied || time.Since(m.lastAnswer) > outageLimit {
 		return err
 	}
 	return nil
