@@ -22,35 +22,21 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local/platform"
-	"github.com/steading-dev/steading/local/s3"
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A Destination is an S3 server that a suite's platform backs up to.
+// A Destination runs exports and restores against the store that a suite's platform backs up to.
 type Destination struct {
-	*s3.Server
 	// Keys is the platform's Secret with the backup keys.
 	Keys  *corev1.Secret
 	suite *harness.Suite
-}
-
-// SetUp starts an S3 server and configures the platform to use it, as make up does.
-func SetUp(t *testing.T, s *harness.Suite) Destination {
-	t.Helper()
-	if err := s.StartBackups(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		_ = s.Admin.Delete(context.WithoutCancel(t.Context()), &backupv1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})
-	})
-	return Started(t, s)
 }
 
 // Started returns the Destination of a platform that is already configured for backups.
 func Started(t *testing.T, s *harness.Suite) Destination {
 	t.Helper()
 	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: platform.BackupKeys}}
-	return Destination{Server: s.Store, Keys: harness.Get(t, s, keys), suite: s}
+	return Destination{Keys: harness.Get(t, s, keys), suite: s}
 }
 
 // NewExport returns a TenantExport of one environment.

@@ -28,7 +28,7 @@ func testOnlyChangesAreStored(t *testing.T) {
 		return x.Status.Environments[0]
 	}
 	first := export("first")
-	if _, err := os.Stat(filepath.Join(w.Objects, first.Bundle, "volumes/db_data-0_base.tar.gz.age")); err != nil || first.DataAt == nil || first.Restarted == "" {
+	if _, err := os.Stat(filepath.Join(suite.Store.Objects, first.Bundle, "volumes/db_data-0_base.tar.gz.age")); err != nil || first.DataAt == nil || first.Restarted == "" {
 		t.Errorf("want a copy ahead, a moment, and why KWOK's runtime was not frozen: %v, %+v", err, first)
 	}
 	w.write(t, e, "two")

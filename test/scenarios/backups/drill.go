@@ -74,7 +74,7 @@ func (w world) scheduledKit(t *testing.T, recipient string) []byte {
 		c.Spec.RecoveryKit = &backupv1.RecoveryKit{Recipients: []string{recipient}}
 	})
 	until(t, c, func() bool { return c.Status.RecoveryKit != nil && c.Status.RecoveryKit.Newest != "" })
-	kit, err := os.ReadFile(filepath.Join(w.Objects, c.Spec.Destination.Prefix, c.Status.RecoveryKit.Newest))
+	kit, err := os.ReadFile(filepath.Join(suite.Store.Objects, c.Spec.Destination.Prefix, c.Status.RecoveryKit.Newest))
 	must(t, err)
 	return kit
 }

@@ -121,7 +121,7 @@ func testAPrivateBackupNeedsItsOwnersKey(t *testing.T) {
 		t.Errorf("the file's home has %q", home)
 	}
 	harness.Eventually(t, "the file has left the bucket", func(context.Context) error {
-		left, err := filepath.Glob(filepath.Join(w.Objects, names.Downloads(w.tenant), "*"))
+		left, err := filepath.Glob(filepath.Join(suite.Store.Objects, names.Downloads(w.tenant), "*"))
 		if len(left) > 0 {
 			err = fmt.Errorf("it has %s", left)
 		}

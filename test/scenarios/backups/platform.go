@@ -6,7 +6,6 @@ import (
 	"sync"
 	"testing"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
@@ -39,7 +38,7 @@ func prepare(t *testing.T) Destination {
 		chartsOffered = true
 	}
 	harness.Eventually(t, "backups are configured", configureBucket)
-	return Destination{Server: suite.Store, Keys: harness.Get(t, suite, &corev1.Secret{ObjectMeta: inSystem(platform.BackupKeys)}), suite: suite}
+	return Started(t, suite)
 }
 
 // offerCharts publishes Steading's charts next to the charts that the platform already uses, so that the platform's configuration need not

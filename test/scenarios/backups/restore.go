@@ -108,7 +108,7 @@ func testDataMovesBetweenClusters(t *testing.T) {
 	w.awaitStep(t, far.Status.Namespace)
 	step, policy := harness.Get(t, suite, &runtimev1.Task{ObjectMeta: inSystem("move-far")}).Spec.ForProvider.Step, &networkingv1.NetworkPolicy{}
 	must(t, suite.EdgeClient(t).Get(t.Context(), client.ObjectKey{Namespace: far.Status.Namespace, Name: names.StepEgress(step.ID)}, policy))
-	if rule := policy.Spec.Egress[0]; len(rule.To) != 1 || rule.To[0].IPBlock.CIDR != storeNetwork || !strings.HasSuffix(w.Endpoint, ":"+rule.Ports[0].Port.String()) {
+	if rule := policy.Spec.Egress[0]; len(rule.To) != 1 || rule.To[0].IPBlock.CIDR != storeNetwork || !strings.HasSuffix(suite.Store.Endpoint, ":"+rule.Ports[0].Port.String()) {
 		t.Errorf("the step of an isolated environment may reach %v", rule)
 	}
 	w.stalled.Delete(far.Status.Namespace)
@@ -146,7 +146,7 @@ func testDamagedBundleIsRefused(t *testing.T) {
 	export := NewExport("first", e)
 	w.Run(t, export, backupv1.Complete)
 	w.write(t, e, "two")
-	file := filepath.Join(w.Objects, export.Status.Environments[0].Bundle, "volumes/devops_home.tar.gz.age")
+	file := filepath.Join(suite.Store.Objects, export.Status.Environments[0].Bundle, "volumes/devops_home.tar.gz.age")
 	good, err := os.ReadFile(file)
 	must(t, err)
 	must(t, os.WriteFile(file, good[:len(good)-1], 0o600))
@@ -254,7 +254,7 @@ func testKeysRotate(t *testing.T) {
 func (w world) wantToOpen(t *testing.T, id string, identity age.Identity) {
 	t.Helper()
 	for _, name := range []string{"manifest.json.age", "volumes/devops_home.tar.gz.age", "secrets/claim.json.age"} {
-		file, err := os.ReadFile(filepath.Join(w.Objects, id, name))
+		file, err := os.ReadFile(filepath.Join(suite.Store.Objects, id, name))
 		must(t, err)
 		_, err = age.Decrypt(bytes.NewReader(file), identity)
 		must(t, err)

@@ -52,7 +52,7 @@ func testScheduleAndRetention(t *testing.T) {
 	set(func(b *steading.TenantBackup) { b.Keep.Last, b.Rehearse = 1, "" })
 	until(t, tenant, func() bool { return *tenant.Status.Environments == steading.EnvironmentCounts{Total: 1, Running: 1} })
 	suite.WantGone(t, first)
-	if _, err := os.Stat(filepath.Join(w.Objects, expiring, "manifest.json.age")); !os.IsNotExist(err) {
+	if _, err := os.Stat(filepath.Join(suite.Store.Objects, expiring, "manifest.json.age")); !os.IsNotExist(err) {
 		t.Errorf("the expired bundle: %v", err)
 	}
 	until(t, tenant, func() bool {

@@ -83,7 +83,7 @@ func testBackupPodsExposeNoCredentials(t *testing.T) {
 	w.wantData(t, e, "one")
 	w.watched.Delete("watched-dev")
 
-	ofPlatform := []string{w.SecretAccessKey, "AGE-SECRET-KEY", strings.Split(string(w.Keys.Data["signing-key"]), "\n")[1]}
+	ofPlatform := []string{suite.Store.SecretAccessKey, "AGE-SECRET-KEY", strings.Split(string(w.Keys.Data["signing-key"]), "\n")[1]}
 	secrets := append([]string{private, password, "X-Amz-Signature"}, ofPlatform...)
 	bucket, actions := w.bucket(t), map[mover.Action]int{}
 	objects, err := listAll(t.Context(), client.InNamespace(""), "v1 Event", "steading.dev/v1alpha1 Environment", "backup.steading.dev/v1alpha1 TenantRestore")
@@ -122,7 +122,7 @@ func testBackupPodsExposeNoCredentials(t *testing.T) {
 // bucket returns the tenant's files on the S3 server's disk, by key.
 func (w world) bucket(t *testing.T) map[string][]byte {
 	t.Helper()
-	files, disk := map[string][]byte{}, os.DirFS(w.Objects)
+	files, disk := map[string][]byte{}, os.DirFS(suite.Store.Objects)
 	must(t, fs.WalkDir(disk, w.tenant, func(name string, d fs.DirEntry, err error) error {
 		if err == nil && d.Type().IsRegular() {
 			files[name], err = fs.ReadFile(disk, name)
@@ -162,7 +162,7 @@ func (w world) wantURLForOneFile(t *testing.T, signed, own string) {
 	must(t, err)
 	manifest := path.Join(own, "../../manifest.json.age")
 	for _, try := range []struct{ method, key string }{{http.MethodGet, ""}, {http.MethodGet, manifest}, {http.MethodPut, manifest}, {http.MethodDelete, own}} {
-		request, err := http.NewRequestWithContext(t.Context(), try.method, w.Endpoint+path.Join("/", w.Bucket, try.key)+"?"+u.RawQuery, nil)
+		request, err := http.NewRequestWithContext(t.Context(), try.method, suite.Store.Endpoint+path.Join("/", suite.Store.Bucket, try.key)+"?"+u.RawQuery, nil)
 		must(t, err)
 		response, err := http.DefaultClient.Do(request)
 		must(t, err)

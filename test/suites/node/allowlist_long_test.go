@@ -315,13 +315,15 @@ func (s *sandbox) testEditing(t *testing.T) {
 func (s *sandbox) testBackups(t *testing.T) {
 	d := backups.Started(t, &suite)
 	s.want(t, "echo saved >~/notes; cat ~/notes", "saved")
+	d.Run(t, backups.NewExport("built-in", s.Environment), backupv1.Complete)
+	d.AwaitResumed(t, s.Environment)
+
+	server := backUpToS3(t)
 	d.Run(t, backups.NewExport("by-address", s.Environment), backupv1.Complete)
 	d.AwaitResumed(t, s.Environment)
 
-	s.internet.forward(9000, strings.TrimPrefix(d.Endpoint, "http://"))
-	harness.Set(t, &suite, &backupv1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}, func(c *backupv1.ClusterProviderConfig) {
-		c.Spec.Destination.UnitEndpoint = "http://s3.store.test:9000"
-	})
+	s.internet.forward(9000, strings.TrimPrefix(server.Endpoint, "http://"))
+	setDestination(t, func(d *backupv1.Destination) { d.UnitEndpoint = "http://s3.store.test:9000" })
 	stop(t, s.Environment)
 	s.wantProxyReplicas(t, 0)
 	export := backups.NewExport("by-name", s.Environment)

@@ -28,6 +28,7 @@ func TestRecovery(t *testing.T) {
 	beginLong(t)
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})
 	d := backups.Started(t, &suite)
+	server := backUpToS3(t)
 	suite.NewTenant(t, "saved", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "saved"}}})
 	e := harness.Environment("saved", "dev")
 	e.Spec.Version, e.Spec.Size, e.Spec.Network = "", steading.MustResources("1", "1Gi", "3Gi"), &steading.Network{Isolated: true}
@@ -83,7 +84,7 @@ func TestRecovery(t *testing.T) {
 		t.Errorf("the second export has more than the difference: %+v", home)
 	}
 	d.AwaitResumed(t, e)
-	wantStockToolsToOpen(t, d, export.Status.Environments[0].Bundle)
+	wantStockToolsToOpen(t, d, filepath.Join(server.Objects, first.Bundle))
 
 	again := backups.ClaimOf(t, export)
 	for _, lost := range []client.Object{e, password, export} {
@@ -121,12 +122,12 @@ func TestRecovery(t *testing.T) {
 	wantData("notes mine\nGrüße\n")
 }
 
-func wantStockToolsToOpen(t *testing.T, d backups.Destination, id string) {
+func wantStockToolsToOpen(t *testing.T, d backups.Destination, dir string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c", `
 		age -d -i <(echo "$IDENTITY") volumes/devops_home.tar.gz.age | tar -xzO --wildcards '*/notes'
 		age -d -i <(echo "$IDENTITY") postgres/db_data.tar.gz.age | tar -xzO 0.pgc | pg_restore -f -`)
-	cmd.Dir, cmd.Env = filepath.Join(d.Objects, id), append(os.Environ(), "IDENTITY="+string(d.Keys.Data["identity"]))
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "IDENTITY="+string(d.Keys.Data["identity"]))
 	if out, err := cmd.CombinedOutput(); err != nil || !bytes.HasPrefix(out, []byte("mine\n")) || !bytes.Contains(out, []byte("Grüße")) {
 		t.Errorf("age, tar and pg_restore: %v\n%s", err, out)
 	}

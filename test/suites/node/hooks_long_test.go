@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/s3"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/bundles"
 	"github.com/steading-dev/steading/test/scenarios/backups"
@@ -27,7 +28,7 @@ import (
 // withHooksAndBucket returns an edit that adds backup hooks and an external bucket to the shop. The worker's hook enters a maintenance
 // mode, which is recorded on its volume. While the file "slow" exists, the hook enters maintenance repeatedly and never finishes. The
 // database's hook changes the data in the environment named "copy", and fails in the environment named "broken".
-func withHooksAndBucket(d backups.Destination) func(*steading.EnvironmentSpec) {
+func withHooksAndBucket(server *s3.Server) func(*steading.EnvironmentSpec) {
 	sh := func(script string) []string { return []string{"sh", "-ec", script} }
 	return func(spec *steading.EnvironmentSpec) {
 		db, worker := &spec.Services[0], &spec.Services[2]
@@ -41,9 +42,10 @@ case $STEADING_NEW_ENVIRONMENT in copy) sql "INSERT INTO runs VALUES (2)";; brok
 			AfterRestore: sh(`echo "$STEADING_RESTORE $STEADING_OLD_ENVIRONMENT $STEADING_NEW_ENVIRONMENT $STEADING_NEW_VERSION" >>/out/log; [ -O /out/page ]`),
 		}
 		worker.Env = append(worker.Env,
-			steading.ServiceVariable{Name: "AWS_ACCESS_KEY_ID", Value: d.AccessKeyID}, steading.ServiceVariable{Name: "AWS_SECRET_ACCESS_KEY", Value: d.SecretAccessKey})
+			steading.ServiceVariable{Name: "AWS_ACCESS_KEY_ID", Value: server.AccessKeyID},
+			steading.ServiceVariable{Name: "AWS_SECRET_ACCESS_KEY", Value: server.SecretAccessKey})
 		worker.Stores = []steading.Store{{
-			Name: "uploads", Recipe: "s3", Options: map[string]string{"endpoint": d.Endpoint, "bucket": "uploads", "prefix": "{environment}", "size": "1Gi"},
+			Name: "uploads", Recipe: "s3", Options: map[string]string{"endpoint": server.Endpoint, "bucket": "uploads", "prefix": "{environment}", "size": "1Gi"},
 		}}
 	}
 }
@@ -61,11 +63,12 @@ type hookedShop struct {
 func TestHooksAndBuckets(t *testing.T) {
 	beginLong(t)
 	d := backups.Started(t, &suite)
-	objects, err := bundles.ObjectsAt(d.Endpoint, d.AccessKeyID, d.SecretAccessKey)
+	server := startS3(t)
+	objects, err := bundles.ObjectsAt(server.Endpoint, server.AccessKeyID, server.SecretAccessKey)
 	must(t, err)
 	must(t, objects.MakeBucket(t.Context(), "uploads", minio.MakeBucketOptions{}))
 	must(t, objects.Write(t.Context(), "uploads", "shop/logo.png", "logo"))
-	s := newShop(t, "hooked", withHooksAndBucket(d))
+	s := newShop(t, "hooked", withHooksAndBucket(server))
 	s.await(steading.PowerRunning)
 	h := hookedShop{Destination: d, e: s.e, objects: objects, export: backups.NewExport("first", s.e)}
 	h.Run(t, h.export, backupv1.Complete)
