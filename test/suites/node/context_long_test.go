@@ -39,6 +39,7 @@ volumes: {data: {}}
 // sign-in, and restores a backup.
 func TestAStackOnAContext(t *testing.T) {
 	beginLong(t)
+	backUpToS3(t) // Pods on a Context use the built-in store's public URL, which on a local platform is below localhost.
 	p := newSyncedProject(t, "rented")
 	registerServer(t, "rented")
 	p.write(map[string]string{"compose.yaml": strings.ReplaceAll(stackOnAContext, "IMAGE", suite.Registry.Host()+"/local/busybox:1"), "site/page": "one"})
