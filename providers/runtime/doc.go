@@ -15,6 +15,7 @@
 //   - Charts and images: charts, oci, render, imageconfig and legacychart.
 //   - Pods: stackpods, skipinit and trustbundle.
 //   - Volumes: volumetracking and retainedvolumes.
+//   - Generated secrets: secretstore.
 //   - Clusters: clusterclient and deletionblockers.
 //   - The auth proxy: gateconfig and signingkey.
 package runtime
