@@ -12,10 +12,25 @@ func TestBareCarriageReturnsInAnEnvFileGiveAWarning(t *testing.T) {
 		plugintest.InFolderWith(t, map[string]string{
 			"vars": content, "compose.yaml": "services: {web: {image: x}}", "own.yaml": "services: {web: {image: x, env_file: vars}}",
 		})
-		for _, line := range []string{"create acme/a --image x --env-file vars", "up acme/a --env-file vars", "up acme/a -f own.yaml"} {
-			if out, code := plugintest.Execute(t.Context(), t, line+" --dry-run=client"); code != 0 || strings.Contains(out, "CRLF") != want {
+		for _, line := range []string{
+			"create acme/a --image x --env-file vars --dry-run=client",
+			"up acme/a --env-file vars --dry-run=client",
+			"up acme/a -f own.yaml --dry-run=client",
+			"config --env-file vars",
+			"config -q -f own.yaml",
+		} {
+			if out, code := plugintest.Execute(t.Context(), t, line); code != 0 || strings.Contains(out, "CRLF") != want {
 				t.Errorf("%s with %q: exit code %d, want a warning: %t\n%s", line, content, code, want, out)
 			}
+		}
+	}
+}
+
+func TestAMissingVariableIsExplainedByBareCarriageReturns(t *testing.T) {
+	plugintest.InFolderWith(t, map[string]string{".env": "# comment\rIMAGE=x\r", "compose.yaml": `services: {web: {image: "${IMAGE:?}"}}`})
+	for _, line := range []string{"up acme/a --dry-run=client", "config"} {
+		if out, code := plugintest.Execute(t.Context(), t, line); code != 1 || !strings.Contains(out, "IMAGE") || !strings.Contains(out, "CRLF") {
+			t.Errorf("%s: exit code %d, want 1 with the variable and the line endings:\n%s", line, code, out)
 		}
 	}
 }

@@ -35,3 +35,11 @@ func Warn(to io.Writer, files ...string) {
 		display.Sayf(to, "Warning: %s", warning)
 	}
 }
+
+// Explain adds the result of [Warnings] to an error that the files may have caused, such as that of a missing variable.
+func Explain(err error, files ...string) error {
+	for _, warning := range Warnings(files...) {
+		err = fmt.Errorf("%w\n%s", err, warning)
+	}
+	return err
+}

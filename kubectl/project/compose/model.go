@@ -7,6 +7,8 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/steading-dev/steading/kubectl/cli/envfile"
 )
 
 // Steps holds options that skip individual loading steps, like the flags of docker compose config. The zero value runs all steps.
@@ -14,10 +16,14 @@ type Steps struct {
 	NoInterpolation, NoNormalization, NoPathResolution, NoConsistencyCheck bool
 }
 
-// Resolve returns the project as docker compose reads it, with compose-go's warnings. Unlike [Load], it does not prepare the project for
-// [Translate], and does not read the services' env_file entries.
+// Resolve returns the project as docker compose reads it, and any warnings. Unlike [Load], it does not prepare the project for
+// [Translate], and does not resolve the services' env_file entries.
 func Resolve(ctx context.Context, s Source, steps Steps) (*types.Project, []string, error) {
-	return readWith(ctx, s, steps, (*cli.ProjectOptions).LoadProject)
+	p, warnings, err := readWith(ctx, s, steps, (*cli.ProjectOptions).LoadProject)
+	if err != nil {
+		return nil, warnings, err
+	}
+	return p, append(warnings, envfile.Warnings(containerFiles(p)...)...), nil
 }
 
 // Model returns the merged compose files as plain data. Unlike a typed project, plain data can hold variables that are not interpolated.
@@ -26,6 +32,7 @@ func Model(ctx context.Context, s Source, steps Steps) (map[string]any, []string
 }
 
 func readWith[T any](ctx context.Context, s Source, steps Steps, load func(*cli.ProjectOptions, context.Context) (T, error)) (result T, warnings []string, err error) {
+	var envFiles []string
 	warnings = warningsOf(func() {
 		defer func() { // compose-go panics on some wrongly typed values that its schema accepts.
 			if cause := recover(); cause != nil {
@@ -38,6 +45,7 @@ func readWith[T any](ctx context.Context, s Source, steps Steps, load func(*cli.
 		if err != nil {
 			return
 		}
+		envFiles = options.EnvFiles
 		result, err = load(options, ctx)
 		if err != nil {
 			err = explain(err, options.ConfigPaths)
@@ -46,5 +54,5 @@ func readWith[T any](ctx context.Context, s Source, steps Steps, load func(*cli.
 	if err != nil && !errors.Is(err, ErrNoFile) {
 		err = fmt.Errorf("cannot read the compose file: %w", err)
 	}
-	return result, warnings, err
+	return result, append(warnings, envfile.Warnings(envFiles...)...), err
 }
