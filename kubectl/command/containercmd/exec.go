@@ -36,8 +36,9 @@ func execCommand(c *client.Client, around Around) *cobra.Command {
 		stdin, tty, noTTY bool
 	)
 	cmd := &cobra.Command{
-		Use:   "exec [ENVIRONMENT] [SERVICE] [-- COMMAND...]",
-		Short: "Start a shell or run a command in an environment; an idle environment is started first",
+		Use:        "exec [ENVIRONMENT] [SERVICE] [-- COMMAND...]",
+		SuggestFor: []string{"shell"},
+		Short:      "Start a shell or run a command in an environment; an idle environment is started first",
 		Example: `  # Start a shell
   kubectl steading exec dev
 
