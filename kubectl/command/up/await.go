@@ -88,16 +88,24 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 	s.Gap()
 	traceprint.Why(s, last)
 	s.Block(terminal.Cut, r.lastLines(ctx, e, last.Cause))
-	again := "run \"up\" again."
-	if r.flags.InCI {
-		again = "push again. If the cause was temporary, run the job again."
-	}
-	next := rollbackNote(stored, e, last.Cause) + "The environment was not deleted. Correct the cause, and " + again
+	next := rollbackNote(stored, e, last.Cause) + "The environment was not deleted. Correct the cause, and " + retryAdvice(last.Cause, r.flags.InCI)
 	if r.flags.Watch && !refusesChange(e) {
 		next = "The environment was not deleted. Editing the synced files may fix the failure; if you change the project's definition, run \"up\" again."
 	}
 	s.Paragraph(explainFields(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
+}
+
+// retryAdvice returns the end of a sentence that explains how to repeat a failed up. cause may be nil.
+func retryAdvice(cause *trace.Cause, inCI bool) string {
+	switch {
+	case inCI:
+		return "push again. If the cause was temporary, run the job again."
+	case cause != nil && cause.Reason == string(steading.ReasonRolledBack):
+		return `run "up" again. To retry the same version, add --force-recreate.`
+	default:
+		return `run "up" again.`
+	}
 }
 
 // isOutdated reports whether a service's status still shows its state from before a change that is about to replace that state.

@@ -66,6 +66,14 @@ func TestRollbackIsAnnouncedOnlyForAFailedChange(t *testing.T) {
 	}
 }
 
+func TestOnlyARollbackNeedsAFlagToRetry(t *testing.T) {
+	for reason, want := range map[string]bool{"RolledBack": true, "BelowFloor": false} {
+		if got := retryAdvice(&trace.Cause{Reason: reason}, false); strings.Contains(got, "--force-recreate") != want {
+			t.Errorf("%s: got %q, want --force-recreate: %t", reason, got, want)
+		}
+	}
+}
+
 func TestAStateFromBeforeTheChangeIsNotShown(t *testing.T) {
 	of := func(image string, state steading.ServiceState) *steading.Environment {
 		return &steading.Environment{

@@ -30,7 +30,7 @@ func TestAPlanCountsRetainedVolumes(t *testing.T) {
 	for size, fits := range map[int64]bool{2 << 30: true, 3 << 30: false} {
 		retains := func(r *v1alpha1.Request) { r.RetainedVolumes = []int64{size} }
 		plan := Decide(tenant(with(asks("draft", sized(sizeOf("8", "20Gi", "4Gi")), dryRun, retains))))[0].Plan
-		if strings.Contains(plan[len(plan)-1], "the retained volumes (") == fits {
+		if last := plan[len(plan)-1]; strings.Contains(last, "the retained volumes (") == fits || strings.Contains(last, "purge") == fits {
 			t.Errorf("with %d retained bytes, the plan is %q", size, plan)
 		}
 	}

@@ -42,13 +42,18 @@ func (a Applicant) retained() (sum steading.Resources) {
 	return sum
 }
 
-// storageAdvice returns a sentence about how to reduce the storage of spec.volumes, to append to a refusal for the given resource. It
-// returns "" for another resource, or if there are no volumes.
-func (a Applicant) storageAdvice(resource string) string {
-	n := len(a.requestedServices().VolumeSizes)
-	if resource != "storage" || n == 0 {
+// storageAdvice returns sentences about how to need less storage, to append to a refusal for the given resource. It returns "" for another
+// resource, or if there are no volumes.
+func (a Applicant) storageAdvice(resource string) (advice string) {
+	if resource != "storage" {
 		return ""
 	}
-	return fmt.Sprintf(". The environment has %s, and a volume without a size takes %s; to need less storage, set a smaller spec.volumes[].size for each new volume",
-		count(n, "volume"), steading.DefaultVolumeSize)
+	if len(a.Request.RetainedVolumes) > 0 {
+		advice = ". To free a retained volume's storage, purge the volume once its removal has been deployed"
+	}
+	if n := len(a.requestedServices().VolumeSizes); n > 0 {
+		advice += fmt.Sprintf(". The environment has %s, and a volume without a size takes %s; to need less storage, set a smaller spec.volumes[].size for each new volume",
+			count(n, "volume"), steading.DefaultVolumeSize)
+	}
+	return advice
 }
