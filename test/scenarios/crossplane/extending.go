@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -144,7 +145,12 @@ func tokenIn(t *testing.T, e *steading.Environment) string {
 	key := client.ObjectKey{Namespace: names.EnvironmentNamespace("acme", e.Name), Name: names.Release("acme")}
 	d, secret := &appsv1.Deployment{}, &corev1.Secret{}
 	must(t, suite.Admin.Get(t.Context(), key, d))
-	key.Name = d.Spec.Template.Spec.Containers[0].EnvFrom[0].SecretRef.Name
+	sources := d.Spec.Template.Spec.Containers[0].EnvFrom
+	i := slices.IndexFunc(sources, func(s corev1.EnvFromSource) bool { return s.SecretRef != nil })
+	if i < 0 {
+		t.Fatalf("the container gets no variables from a Secret: %v", sources)
+	}
+	key.Name = sources[i].SecretRef.Name
 	must(t, suite.Admin.Get(t.Context(), key, secret))
 	return string(secret.Data["JOBS_TOKEN"])
 }
