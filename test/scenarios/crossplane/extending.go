@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -139,19 +138,23 @@ func environmentOf(t *testing.T, app *unstructured.Unstructured) *steading.Envir
 	return e
 }
 
-// tokenIn returns the value that the environment's container gets as JOBS_TOKEN.
+// tokenIn waits for the value that the environment's container gets as JOBS_TOKEN. The environment can be ready earlier, because the
+// provider may create the connection Secret before it has the token.
 func tokenIn(t *testing.T, e *steading.Environment) string {
 	t.Helper()
-	key := client.ObjectKey{Namespace: names.EnvironmentNamespace("acme", e.Name), Name: names.Release("acme")}
-	d, secret := &appsv1.Deployment{}, &corev1.Secret{}
-	must(t, suite.Admin.Get(t.Context(), key, d))
-	sources := d.Spec.Template.Spec.Containers[0].EnvFrom
-	i := slices.IndexFunc(sources, func(s corev1.EnvFromSource) bool { return s.SecretRef != nil })
-	if i < 0 {
-		t.Fatalf("the container gets no variables from a Secret: %v", sources)
-	}
-	key.Name = sources[i].SecretRef.Name
-	must(t, suite.Admin.Get(t.Context(), key, secret))
+	namespace := names.EnvironmentNamespace("acme", e.Name)
+	secret := &corev1.Secret{}
+	harness.Eventually(t, "the container gets variables from a Secret", func(ctx context.Context) error {
+		d := &appsv1.Deployment{}
+		if err := suite.Admin.Get(ctx, client.ObjectKey{Namespace: namespace, Name: names.Release("acme")}, d); err != nil {
+			return err
+		}
+		source := d.Spec.Template.Spec.Containers[0].EnvFrom[0]
+		if source.SecretRef == nil {
+			return fmt.Errorf("its first source is %v", source)
+		}
+		return suite.Admin.Get(ctx, client.ObjectKey{Namespace: namespace, Name: source.SecretRef.Name}, secret)
+	})
 	return string(secret.Data["JOBS_TOKEN"])
 }
 
