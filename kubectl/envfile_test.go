@@ -27,9 +27,9 @@ func TestBareCarriageReturnsInAnEnvFileGiveAWarning(t *testing.T) {
 }
 
 func TestAMissingVariableIsExplainedByBareCarriageReturns(t *testing.T) {
-	plugintest.InFolderWith(t, map[string]string{".env": "# comment\rIMAGE=x\r", "compose.yaml": `services: {web: {image: "${IMAGE:?}"}}`})
+	plugintest.InFolderWith(t, map[string]string{".env": "# comment\rSET_IN_DOTENV=x\r", "compose.yaml": `services: {web: {image: "${SET_IN_DOTENV:?}"}}`})
 	for _, line := range []string{"up acme/a --dry-run=client", "config"} {
-		if out, code := plugintest.Execute(t.Context(), t, line); code != 1 || !strings.Contains(out, "IMAGE") || !strings.Contains(out, "CRLF") {
+		if out, code := plugintest.Execute(t.Context(), t, line); code != 1 || !strings.Contains(out, "SET_IN_DOTENV") || !strings.Contains(out, "CRLF") {
 			t.Errorf("%s: exit code %d, want 1 with the variable and the line endings:\n%s", line, code, out)
 		}
 	}
