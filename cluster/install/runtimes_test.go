@@ -95,10 +95,19 @@ func TestProcessesRunUnprivileged(t *testing.T) {
 			if c.Resources.Requests.Cpu().IsZero() || c.Resources.Requests.Memory().IsZero() || c.Resources.Limits.Memory().IsZero() {
 				t.Errorf("resources %v, want requests, and a limit of memory", c.Resources)
 			}
-			if c.LivenessProbe == nil || c.ReadinessProbe == nil {
-				t.Error("want probes")
-			}
 		})
+	}
+}
+
+// With the default timeout of one second, the kubelet restarts a healthy provider on a busy node, which interrupts backups.
+func TestProbesTolerateABusyNode(t *testing.T) {
+	for _, p := range processes(t) {
+		c := runtimeConfig(t, p).Spec.DeploymentTemplate.Spec.Template.Spec.Containers[0]
+		for name, probe := range map[string]*corev1.Probe{"liveness": c.LivenessProbe, "readiness": c.ReadinessProbe} {
+			if probe == nil || probe.TimeoutSeconds < 10 {
+				t.Errorf("%s has the %s probe %v, want a timeout of at least 10 seconds", p, name, probe)
+			}
+		}
 	}
 }
 

@@ -42,7 +42,10 @@ spec:
             resources:
               requests: {cpu: 100m, memory: 64Mi}
               limits: {memory: 256Mi}
-            livenessProbe:
+            livenessProbe: # As tolerant as the probes of kubeadm, because a busy node delays the response.
               httpGet: {path: /healthz, port: 8080}
+              timeoutSeconds: 15
+              failureThreshold: 8
             readinessProbe:
               httpGet: {path: /readyz, port: 8080}
+              timeoutSeconds: 15

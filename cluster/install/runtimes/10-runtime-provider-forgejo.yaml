@@ -45,12 +45,15 @@ spec:
               readOnlyRootFilesystem: true
               capabilities: {drop: [ALL]}
             resources:
-              requests: {cpu: 100m, memory: 128Mi}
+              requests: {cpu: 60m, memory: 128Mi}
               limits: {memory: 512Mi}
-            livenessProbe:
+            livenessProbe: # As tolerant as the probes of kubeadm, because a busy node delays the response.
               httpGet: {path: /healthz, port: 8081}
+              timeoutSeconds: 15
+              failureThreshold: 8
             readinessProbe:
               httpGet: {path: /readyz, port: 8081}
+              timeoutSeconds: 15
               periodSeconds: 2 # Installs and upgrades wait for the first successful probe.
               failureThreshold: 15
             volumeMounts:

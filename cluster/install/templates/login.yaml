@@ -129,8 +129,8 @@ spec:
         {{- end }}
         {{- end }}
         ports: [{name: metrics, containerPort: 8081}]
-        readinessProbe: {httpGet: {path: /readyz, port: 8081}}
-        livenessProbe: {httpGet: {path: /healthz, port: 8081}, timeoutSeconds: 5}
+        readinessProbe: {httpGet: {path: /readyz, port: 8081}, timeoutSeconds: 15}
+        livenessProbe: {httpGet: {path: /healthz, port: 8081}, timeoutSeconds: 15, failureThreshold: 8}
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 256Mi}
