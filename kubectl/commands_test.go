@@ -30,6 +30,7 @@ func TestUsageErrorsIncludeARemedy(t *testing.T) {
 	const create = "create acme/shop --dry-run=client --image nginx "
 	for line, want := range map[string]string{
 		"stauts":                      "Did you mean this?",
+		"shell":                       "exec",
 		"status":                      "set KUBECONFIG",
 		"status -o wide":              "choose one of json, yaml",
 		"status -n default":           "write -n tenant-NAME",

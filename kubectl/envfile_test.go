@@ -34,3 +34,12 @@ func TestAMissingVariableIsExplainedByBareCarriageReturns(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEnvFileWithTwoUsesGivesOneWarning(t *testing.T) {
+	plugintest.InFolderWith(t, map[string]string{".env": "A=1\rB=2\r", "compose.yaml": "services: {web: {image: x, env_file: .env}}"})
+	for _, line := range []string{"up acme/a --dry-run=client", "config"} {
+		if out, _ := plugintest.Execute(t.Context(), t, line); strings.Count(out, "CRLF") != 1 {
+			t.Errorf("%s: want one warning:\n%s", line, out)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/types"
@@ -23,7 +24,12 @@ func Resolve(ctx context.Context, s Source, steps Steps) (*types.Project, []stri
 	if err != nil {
 		return nil, warnings, err
 	}
-	return p, append(warnings, envfile.Warnings(containerFiles(p)...)...), nil
+	for _, warning := range envfile.Warnings(containerFiles(p)...) {
+		if !slices.Contains(warnings, warning) { // The project's .env can also be an env_file.
+			warnings = append(warnings, warning)
+		}
+	}
+	return p, warnings, nil
 }
 
 // Model returns the merged compose files as plain data. Unlike a typed project, plain data can hold variables that are not interpolated.
