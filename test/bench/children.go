@@ -79,9 +79,12 @@ func (c *children) gone(o any) {
 	}
 }
 
+// finished reports whether a Job's only pod has terminated. SuccessCriteriaMet already shows that, and Complete follows later if the Job
+// controller has reached its rate limit.
 func finished(j *batchv1.Job) bool {
 	return slices.ContainsFunc(j.Status.Conditions, func(c batchv1.JobCondition) bool {
-		return (c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed) && c.Status == corev1.ConditionTrue
+		final := c.Type == batchv1.JobSuccessCriteriaMet || c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed
+		return final && c.Status == corev1.ConditionTrue
 	})
 }
 
