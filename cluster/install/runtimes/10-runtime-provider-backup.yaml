@@ -45,7 +45,7 @@ spec:
               readOnlyRootFilesystem: true
               capabilities: {drop: [ALL]}
             resources:
-              requests: {cpu: 50m, memory: 64Mi} # On a busy node, paused environments wait for this share of the CPU.
+              requests: {cpu: 50m, memory: 64Mi} # With less CPU, backups on a busy node pause environments for longer.
               limits: {memory: 512Mi}
             livenessProbe: # As tolerant as the probes of kubeadm, because a busy node delays the response.
               httpGet: {path: /healthz, port: 8081}
