@@ -185,6 +185,16 @@ func TestEachValueChangesOnlyTheExpectedObjects(t *testing.T) {
 		"Resources": {"A big platform needs more.", "runtimes: {function-steading: {resources: {limits: {memory: 3Gi}}}}", map[string]string{
 			function: "limits: memory: 3Gi requests: cpu: 100m",
 		}},
+		"LowCPULimit": {"A request cannot exceed its limit.", "runtimes: {function-steading: {resources: {limits: {cpu: 20m}}}, provider-runtime: {resources: {limits: {cpu: 0.1}}}}", map[string]string{
+			function: "limits: cpu: 20m memory: 256Mi requests: cpu: 20m",
+			provider: "limits: cpu: 0.1 memory: 1Gi requests: cpu: 0.1",
+		}},
+		"HighCPULimit": {"A higher limit leaves the request unchanged.", "runtimes: {function-steading: {resources: {limits: {cpu: 2}}}}", map[string]string{
+			function: "limits: cpu: 2 memory: 256Mi requests: cpu: 100m",
+		}},
+		"CPURequestAndLimit": {"Only the default request is capped.", "runtimes: {function-steading: {resources: {requests: {cpu: 5m}, limits: {cpu: 20m}}}}", map[string]string{
+			function: "limits: cpu: 20m memory: 256Mi requests: cpu: 5m",
+		}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
