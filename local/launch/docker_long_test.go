@@ -62,7 +62,7 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	must(t, daemon.Registry.PushBusybox(t.Context(), progress))
 	postgres := ada.types("make --silent load IMAGE=" + tutorial.PushPostgres(t, daemon.Registry.Host()) + " 2>load.log || { cat load.log; false; }")
 	busybox := ada.types(exports(up) + "echo $STEADING_REGISTRY/local/busybox:1")
-	tutorial.Judge(t, ada.types(exports(up)+tutorial.Script(t, strings.TrimSpace(postgres), strings.TrimSpace(busybox))))
+	tutorial.Judge(t, ada.types(exports(up)+tutorial.Script(t, "../..", strings.TrimSpace(postgres), strings.TrimSpace(busybox))))
 
 	ada.types("make down", "The platform steading is stopped")
 	if left := ada.types("docker ps --all --quiet; docker volume ls --quiet; find ~/.cache -xdev -name container"); left != "steading-cache\nsteading-modules\n" {

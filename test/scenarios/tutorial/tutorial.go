@@ -3,6 +3,7 @@ package tutorial
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -20,13 +21,12 @@ import (
 // root.
 const standIn = `services: {db: {tmpfs: [/var/run/postgresql], environment: {PGDATA: /var/lib/postgresql/data/pg}}, worker: {user: "0"}}`
 
-// Script returns the page's sh blocks, with other images substituted. The caller's directory must be two levels below the root of the
-// source tree.
-func Script(t *testing.T, postgres, busybox string) string {
+// Script returns the page's sh blocks, with other images substituted. root is the root of the source tree.
+func Script(t *testing.T, root, postgres, busybox string) string {
 	t.Helper()
 	programs := map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}
 	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), programs))
-	page, err := os.ReadFile("../../../docs/tutorial.md")
+	page, err := os.ReadFile(filepath.Join(root, "docs/tutorial.md")) //nolint:gosec // The file is in this repository.
 	must(t, err)
 	var script strings.Builder
 	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllSubmatch(page, -1) {

@@ -14,7 +14,7 @@ import (
 // back up and restore the database.
 func testTutorial(t *testing.T) {
 	dir, registry := t.TempDir(), suite.Registry.Host()
-	script := tutorial.Script(t, tutorial.PushPostgres(t, registry), registry+"/local/busybox:1")
+	script := tutorial.Script(t, "../../..", tutorial.PushPostgres(t, registry), registry+"/local/busybox:1")
 	file := filepath.Join(dir, "tutorial.sh")
 	must(t, os.WriteFile(file, []byte(script), 0o600))
 	tutorial.Judge(t, typed(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" XDG_CONFIG_HOME="+dir+" timeout 20m bash -e "+file))
