@@ -39,8 +39,7 @@ func TestWhatWasReleasedIsStillOffered(t *testing.T) {
 		t.Run(part.name, func(t *testing.T) {
 			now := sorted(part.offered(t, thisTree))
 			for _, r := range released.All {
-				old := strings.Split(strings.TrimSpace(read(t, ".", file(r, part.name))), "\n")
-				for _, b := range part.broken(t, old, now) {
+				for _, b := range part.broken(t, introduced(t, r, part.name), now) {
 					t.Errorf("since %s: %s", r.Version, b)
 				}
 			}
@@ -57,8 +56,46 @@ func writeFiles(t *testing.T, version string) {
 	for _, part := range parts {
 		name := file(r, part.name)
 		must(t, os.MkdirAll(filepath.Dir(name), 0o755))
-		must(t, os.WriteFile(name, []byte(strings.Join(sorted(part.offered(t, tree)), "\n")+"\n"), 0o644))
+		recorded := recordedBefore(t, r, part.name)
+		var text strings.Builder
+		for _, line := range sorted(part.offered(t, tree)) {
+			if !recorded[line] {
+				text.WriteString(line + "\n")
+			}
+		}
+		must(t, os.WriteFile(name, []byte(text.String()), 0o644))
 	}
+}
+
+func TestEachLineIsRecordedOnce(t *testing.T) {
+	for _, part := range parts {
+		for _, r := range released.All {
+			recorded := recordedBefore(t, r, part.name)
+			for _, line := range introduced(t, r, part.name) {
+				if recorded[line] {
+					t.Errorf("%s repeats a line of an earlier release: %s", file(r, part.name), line)
+				}
+			}
+		}
+	}
+}
+
+// introduced returns the lines that a release added to a part of the interface.
+func introduced(t *testing.T, r released.Release, part string) []string {
+	t.Helper()
+	return strings.FieldsFunc(read(t, ".", file(r, part)), func(c rune) bool { return c == '\n' })
+}
+
+// recordedBefore returns the lines of a part that the releases before r introduced.
+func recordedBefore(t *testing.T, r released.Release, part string) map[string]bool {
+	t.Helper()
+	recorded := map[string]bool{}
+	for _, earlier := range released.All[:slices.Index(released.All, r)] {
+		for _, line := range introduced(t, earlier, part) {
+			recorded[line] = true
+		}
+	}
+	return recorded
 }
 
 func file(r released.Release, part string) string {
