@@ -23,6 +23,7 @@ var All = []Release{
 	{"v0.5.0", "de7a6669ed1d1439d28a0ca392841ca7d378b484"},
 	{"v0.6.0", "cb3bedb04f66e36fc036e07edf17aabb09817f2e"},
 	{"v0.7.0", "c311a73a54e67dd28be4b4cf95d7cde71ef4e3a1"},
+	{"v0.8.0", "029d8995c162a3cfa615173b1cb75f40aebb38e9"},
 }
 
 // Last returns the newest release.
