@@ -610,6 +610,10 @@ NoSchedule:
   conditions: [BackedUp]
   means: Neither the Tenant nor any of its environments has a schedule, so nothing is backed up.
   do: Set `spec.backup.schedule` on the Tenant, or on each Environment that needs backups.
+StoreNearlyFull:
+  conditions: [BackedUp]
+  means: The built-in object store, which all tenants share, is at least 80% full. Backups still succeed while they fit.
+  do: Have an operator run `kubectl steading doctor`, which prints the command that frees up space.
 ServerBroken:
   conditions: [BackedUp]
   means: A database did not respond during its environment's last backup, so its files were copied instead of a dump.
