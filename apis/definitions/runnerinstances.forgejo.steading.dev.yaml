@@ -399,6 +399,7 @@ schema:
               - CreateFailed
               - JobCancelled
               - RunnerEvicted
+              - ServerUnavailable
               type: string
             registration:
               properties:

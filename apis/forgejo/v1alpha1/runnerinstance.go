@@ -175,7 +175,7 @@ const (
 )
 
 // RunnerReason is the reason why a runner completed or failed.
-// +kubebuilder:validation:Enum=RunnerConsumed;Drained;JobGone;JobTimeout;StartupTimeout;RunnerExited;RunnerLost;RegistrationLost;CredentialsLost;CreateFailed;JobCancelled;RunnerEvicted
+// +kubebuilder:validation:Enum=RunnerConsumed;Drained;JobGone;JobTimeout;StartupTimeout;RunnerExited;RunnerLost;RegistrationLost;CredentialsLost;CreateFailed;JobCancelled;RunnerEvicted;ServerUnavailable
 type RunnerReason string
 
 // Reasons why a runner completed or failed.
@@ -197,10 +197,12 @@ const (
 	StartupTimeout RunnerReason = "StartupTimeout"
 	// RunnerExited means that the runner exited without reporting a job. The phase is Failed.
 	RunnerExited RunnerReason = "RunnerExited"
-	// RunnerLost means that the runner terminated during a job. The phase is Failed.
+	// RunnerLost means that the runner terminated during a job, or that its job ran out of memory. The phase is Failed.
 	RunnerLost RunnerReason = "RunnerLost"
-	// RunnerEvicted means that the runner's pod was evicted, preempted or deleted during a job. The phase is Failed.
+	// RunnerEvicted means that the runner's pod was evicted, preempted or deleted. The phase is Failed.
 	RunnerEvicted RunnerReason = "RunnerEvicted"
+	// ServerUnavailable means that the runner exited without a job during an outage of its server. The phase is Failed.
+	ServerUnavailable RunnerReason = "ServerUnavailable"
 	// RegistrationLost means that the runner was deleted on the server before it had a job. The phase is Failed.
 	RegistrationLost RunnerReason = "RegistrationLost"
 	// CredentialsLost means that the credential of the runner's registration was lost before the runner could use it. The phase is Failed.

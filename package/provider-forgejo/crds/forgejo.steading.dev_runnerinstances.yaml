@@ -1055,6 +1055,7 @@ spec:
                     - CreateFailed
                     - JobCancelled
                     - RunnerEvicted
+                    - ServerUnavailable
                     type: string
                   registration:
                     description: |-
