@@ -3,7 +3,6 @@ package bundle
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"path"
@@ -188,28 +187,4 @@ func (b *Bundle) storedContent(ctx context.Context, layer Artifact) (io.ReadClos
 func (k *Keys) UnsealedFileKey(ctx context.Context, s Source, key string) ([]byte, error) {
 	_, fileKey, err := k.fetchHeader(ctx, s, key)
 	return fileKey, err
-}
-
-// Remove is like [Delete], but fails if another complete bundle refers to this one. It needs no keys, so it also protects bundles that this
-// platform cannot open.
-func Remove(ctx context.Context, s Storage, id string) error {
-	entries, err := List(ctx, s, tenantOf(id))
-	if err != nil {
-		return err
-	}
-	environment, _, _ := strings.Cut(path.Base(id), ".")
-	for _, e := range entries {
-		if !e.Complete || e.ID == id || !strings.HasPrefix(path.Base(e.ID), environment+".") {
-			continue
-		}
-		text, err := read(ctx, s, Key(e.ID, infoFile), maxDocument)
-		if err != nil && ReasonOf(err) == "" {
-			return err
-		}
-		var info Info
-		if json.Unmarshal(text, &info) == nil && slices.Contains(info.Needs, id) {
-			return refuse(BundleNeeded, "bundle %s is an incremental backup that depends on %s: delete the incremental backup first", e.ID, id)
-		}
-	}
-	return Delete(ctx, s, id)
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"slices"
 	"text/tabwriter"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
@@ -79,32 +78,5 @@ func (v verifyCommand) run(ctx context.Context, c *session) error {
 	case good == 0:
 		return fmt.Errorf("there is no complete bundle in %q", v.Folder)
 	}
-	return nil
-}
-
-type deleteCommand struct {
-	Bundle string
-}
-
-func (x deleteCommand) run(ctx context.Context, c *session) error {
-	d, err := c.destination(ctx)
-	if err != nil {
-		return err
-	}
-	buckets, err := d.Holding(x.Bundle)
-	if err != nil {
-		return err
-	}
-	entries, err := bundle.List(ctx, buckets, x.Bundle)
-	if err != nil {
-		return err
-	}
-	if !slices.ContainsFunc(entries, func(e bundle.Entry) bool { return e.ID == x.Bundle }) {
-		return fmt.Errorf("there is no bundle %q: use a name from the output of the list command", x.Bundle)
-	}
-	if err := bundle.Remove(ctx, buckets, x.Bundle); err != nil {
-		return err
-	}
-	c.printf("deleted %s", x.Bundle)
 	return nil
 }

@@ -80,12 +80,23 @@ func (c *session) keyCommands() []*cobra.Command {
 }
 
 func (c *session) bucketCommands() []*cobra.Command {
-	l, v, d := &listCommand{}, &verifyCommand{}, &deleteCommand{}
+	l, v := &listCommand{}, &verifyCommand{}
 	return []*cobra.Command{
 		c.command(l, "list [TENANT[/EXPORT]]", "List the bundles in the bucket", 0, &l.Folder),
 		c.command(v, "verify [TENANT[/EXPORT] | BUNDLE]", "Verify bundles by reading them in full", 0, &v.Folder),
-		c.command(d, "delete BUNDLE", "Permanently delete one bundle from the bucket", 1, &d.Bundle),
+		c.deleteCommand(),
 	}
+}
+
+func (c *session) deleteCommand() *cobra.Command {
+	const short = "Permanently delete bundles from the bucket, incremental backups before their bases"
+	return &cobra.Command{Use: "delete BUNDLE...", Short: short, RunE: func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return fmt.Errorf("usage: %s", cmd.UseLine())
+		}
+		c.out = cmd.OutOrStdout()
+		return deleteCommand{Bundles: args}.run(cmd.Context(), c)
+	}}
 }
 
 func (c *session) fileCommands() []*cobra.Command {
