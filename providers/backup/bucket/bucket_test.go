@@ -1,8 +1,11 @@
 package bucket_test
 
 import (
+	"bytes"
 	"context"
+	"crypto/rand"
 	"errors"
+	"io"
 	"io/fs"
 	"net/http"
 	"net/http/httptest"
@@ -136,4 +139,36 @@ func TestTheMoversOrderFitsIntoASecretForAnyUploadSize(t *testing.T) {
 			t.Error("the order holds the credential")
 		}
 	}
+}
+
+// A readerFunc is an io.Reader.
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(b []byte) (int, error) { return f(b) }
+
+func TestCanceledStreamLeavesNothingInTheBucket(t *testing.T) {
+	b, content := bundles.New(t).Bucket, make([]byte, 40<<20)
+	must(rand.Read(content))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	interrupt := readerFunc(func([]byte) (int, error) {
+		if uploads := must(b.Uploads(ctx, "downloads")); len(uploads) != 1 {
+			t.Errorf("got the uploads %+v before the interruption, want one", uploads)
+		}
+		cancel()
+		return 0, ctx.Err()
+	})
+	if err := b.PutStream(ctx, "downloads/x.tar", io.MultiReader(bytes.NewReader(content), interrupt), 0); !errors.Is(err, context.Canceled) {
+		t.Errorf("got the error %v, want the cancellation", err)
+	}
+	if uploads, keys := must(b.Uploads(t.Context(), "")), must(b.List(t.Context(), "")); len(uploads)+len(keys) > 0 {
+		t.Errorf("the uploads %+v and the objects %q were left behind", uploads, keys)
+	}
+
+	must(0, b.PutStream(t.Context(), "downloads/x.tar", bytes.NewReader(content), 0))
+	body := must(b.Get(t.Context(), "downloads/x.tar"))
+	if !bytes.Equal(must(io.ReadAll(body)), content) {
+		t.Error("the object differs from the stream")
+	}
+	must(0, body.Close())
 }

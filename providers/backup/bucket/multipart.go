@@ -72,25 +72,39 @@ func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
 	return nil
 }
 
-// AbortAbandoned aborts the uploads of age files below a folder that began before the given time, and returns their number. S3 services
-// charge for the parts of such uploads, but do not show them in object listings.
-func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Time) (int, error) {
-	var abandoned []minio.ObjectMultipartInfo
-	var err error
+// An Upload is a multipart upload that is neither complete nor aborted. S3 services charge for its parts, but do not show them in object
+// listings.
+type Upload struct {
+	Key, ID string
+	Began   time.Time
+}
+
+// Uploads returns the unfinished uploads below a folder.
+func (b *Bucket) Uploads(ctx context.Context, dir string) (all []Upload, err error) {
 	// Drain the channel, or its sender goroutine leaks.
 	for upload := range b.core.ListIncompleteUploads(ctx, b.name, b.folder(dir), true) {
 		if upload.Err != nil {
 			err = upload.Err
-		} else if upload.Initiated.Before(before) && strings.HasSuffix(upload.Key, ".age") {
-			abandoned = append(abandoned, upload)
+			continue
 		}
+		all = append(all, Upload{Key: strings.TrimPrefix(upload.Key, b.prefix), ID: upload.UploadID, Began: upload.Initiated})
 	}
-	for i, upload := range abandoned {
-		if err := b.Abort(ctx, strings.TrimPrefix(upload.Key, b.prefix), upload.UploadID); err != nil {
-			return i, err
+	return all, b.wrapError(err, "list", "uploads")
+}
+
+// AbortAbandoned aborts the uploads of age files below a folder that began before the given time, and returns their number.
+func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Time) (aborted int, _ error) {
+	uploads, err := b.Uploads(ctx, dir)
+	for _, u := range uploads {
+		if !u.Began.Before(before) || !strings.HasSuffix(u.Key, ".age") {
+			continue
 		}
+		if err := b.Abort(ctx, u.Key, u.ID); err != nil {
+			return aborted, err
+		}
+		aborted++
 	}
-	return len(abandoned), b.wrapError(err, "list", "uploads")
+	return aborted, err
 }
 
 func gone(err error) bool {

@@ -26,6 +26,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 	"github.com/steading-dev/steading/test/fakes/backupdestination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
+	"github.com/steading-dev/steading/test/harness/bundles"
 )
 
 // A world is the test fixture. Its backup "first" contains the file notes, and the later backup "second" contains the file todo.
@@ -189,5 +190,24 @@ func TestADownloadFromTheObjectStoreNeedsItsPublicURL(t *testing.T) {
 	w.must(w.api.Update(t.Context(), config))
 	if urls := w.answerOf(w.ask("public", w.download())).Download.URLs; len(urls) != 1 || !strings.HasPrefix(urls[0], "https://store.example.com/") {
 		t.Errorf("got the URLs %q, want only the public one", urls)
+	}
+}
+
+// A provider that is killed during a download cannot abort its upload.
+func TestSweepAbortsTheUploadsOfDeletedRequests(t *testing.T) {
+	w, server := newWorld(t), bundles.New(t).Bucket
+	c, err := w.reconciler.catalogs.Open(t.Context(), "acme")
+	w.must(err)
+	c.Buckets = append(c.Buckets, server) // The in-memory bucket does not list uploads.
+	running := &v1alpha1.BundleRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "running"}}
+	w.must(w.api.Create(t.Context(), running))
+	for _, key := range []string{c.DownloadOf(running), names.Downloads("acme") + "/deleted.tar"} {
+		_, err := server.Begin(t.Context(), key)
+		w.must(err)
+	}
+	w.must(c.SweepDownloads(t.Context()))
+	left, err := server.Uploads(t.Context(), "")
+	if err != nil || len(left) != 1 || left[0].Key != c.DownloadOf(running) {
+		t.Errorf("got the uploads %+v and the error %v, want only the upload of the existing request", left, err)
 	}
 }
