@@ -2,6 +2,7 @@ package install
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -33,5 +34,22 @@ func TestObjectStoreSettingsLeaveTheDestinationUnset(t *testing.T) {
 	got := fmt.Sprint(plan.Settings)
 	if !strings.Contains(got, fmt.Sprint("endpoint:http://", names.ObjectStoreHost, ":", names.ObjectStorePort)) || strings.Contains(got, "destination") {
 		t.Errorf("got the settings %s, want the store's Service and no destination", got)
+	}
+}
+
+// An upgraded store may already hold more than its size, so the limit needs its own value.
+func TestObjectStoreEnforcesItsSizeOnlyOnRequest(t *testing.T) {
+	for values, want := range map[string]string{
+		"size: 5Gi":                    "",
+		"enforceSize: true":            `{name: STORE_MAX_SIZE, value: "50Gi"}`,
+		"enforceSize: true, size: 5Gi": `{name: STORE_MAX_SIZE, value: "5Gi"}`,
+	} {
+		files, err := renderFiles(loadChart(t), "objectStore: {enabled: true, "+values+"}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := regexp.MustCompile(`\{name: STORE_MAX_SIZE.*`).FindString(files["steading/templates/objectstore.yaml"]); got != want {
+			t.Errorf("%q: got %q, want %q", values, got, want)
+		}
 	}
 }

@@ -98,7 +98,8 @@ objectStore:
   enabled: false
   # size: 50Gi
   # storageClassName: ""       # default: the cluster's default class
-  # minFreePercent: 10         # uploads are refused if they would leave less of the file system free
+  # enforceSize: false         # true refuses uploads beyond size, even if the volume has more room; a new install sets it
+  # minFreePercent: 10         # uploads are refused if they would leave less of the file system free; a new install sets 20
   # image: ""                  # default: the image store of the registry above
   # url: https://store.services.example.com  # for downloads, and for backups of environments on other clusters
   # ingressClassName: traefik  # or gatewayRef: {namespace: gateways, name: public}

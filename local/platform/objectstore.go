@@ -47,7 +47,7 @@ func (p *Platform) ensureObjectStore(ctx context.Context) error {
 		return err
 	}
 	// The volume shares the disk of a workstation, which is often fuller than a server's.
-	values := fields{"enabled": true, "image": image.Pinned(), "minFreePercent": 1}
+	values := fields{"enabled": true, "image": image.Pinned(), "enforceSize": true, "minFreePercent": 1}
 	destination := fields{
 		"endpoint": "http://" + net.JoinHostPort(names.ObjectStoreHost, strconv.Itoa(names.ObjectStorePort)),
 		"bucket":   "backups", "credentialsSecretRef": fields{"name": names.ObjectStore},

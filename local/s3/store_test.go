@@ -18,10 +18,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/test/harness/slow"
 )
 
@@ -39,10 +41,10 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func startStore(t *testing.T, dir, minFreePercent string) fixture {
+func startStore(t *testing.T, dir, minFreePercent string, env ...string) fixture {
 	t.Helper()
 	slow.Test(t)
-	s, err := Start(t.Context(), Options{Dir: dir, Durable: true, Env: []string{"STORE_BUCKETS=backups", "STORE_MIN_FREE_PERCENT=" + minFreePercent}})
+	s, err := Start(t.Context(), Options{Dir: dir, Durable: true, Env: append(env, "STORE_BUCKETS=backups", "STORE_MIN_FREE_PERCENT="+minFreePercent)})
 	must(t, err)
 	t.Cleanup(s.Stop)
 	client, err := minio.NewCore(strings.TrimPrefix(s.Endpoint, "http://"), &minio.Options{
@@ -162,6 +164,11 @@ func TestDeletedObjectsLeaveNoFiles(t *testing.T) {
 	must(t, f.complete(f.upload("a/completed")))
 	must(t, f.AbortMultipartUpload(t.Context(), f.Bucket, "a/aborted", f.upload("a/aborted").id))
 	must(t, f.RemoveObject(t.Context(), f.Bucket, "a/completed", minio.RemoveObjectOptions{}))
+	wantNoFiles(t, dir)
+}
+
+func wantNoFiles(t *testing.T, dir string) {
+	t.Helper()
 	must(t, fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() && strings.Contains(path, "/backups/") {
 			t.Errorf("%s was left behind", path)
@@ -181,6 +188,7 @@ func TestPresignedUploadGivesNoAccessToOtherObjects(t *testing.T) {
 	}{
 		"List":       {http.MethodGet, f.Endpoint + "/backups", nil},
 		"Read":       {http.MethodGet, f.Endpoint + "/backups/other", nil},
+		"Space":      {http.MethodGet, f.Endpoint + "/backups/_space.json", nil},
 		"AnotherKey": {http.MethodPut, strings.Replace(signed.String(), "/own?", "/other?", 1), nil},
 		"Copy":       {http.MethodPut, signed.String(), http.Header{"X-Amz-Copy-Source": {"backups/other"}}},
 	} {
@@ -227,4 +235,70 @@ func TestReadinessProbeNeedsNoCredential(t *testing.T) {
 	if response.StatusCode != http.StatusOK {
 		t.Errorf("got %s, want status 200", response.Status)
 	}
+}
+
+func (f fixture) space() *bucket.Space {
+	f.t.Helper()
+	b, err := bucket.New(bucket.Config{Endpoint: f.Endpoint, Bucket: f.Bucket, AccessKeyID: f.AccessKeyID, SecretAccessKey: f.SecretAccessKey})
+	must(f.t, err)
+	space, err := b.Space(f.t.Context())
+	must(f.t, err)
+	return space
+}
+
+func TestStoreKeepsToItsSizeOnALargerDisk(t *testing.T) {
+	const size, object = "STORE_MAX_SIZE=56Mi", 16 << 20
+	dir := t.TempDir()
+	f := startStore(t, dir, "0", size)
+	must(t, errors.Join(f.put("acme/a"), f.put("globex/b")))
+	pending := f.upload("acme/pending")
+	wantFull := func(when string) {
+		t.Helper()
+		for request, err := range map[string]error{"object": f.put("acme/new"), "completion": f.complete(pending)} {
+			if minio.ToErrorResponse(err).StatusCode != http.StatusInsufficientStorage {
+				t.Errorf("%s %s: got %v, want status 507", request, when, err)
+			}
+		}
+	}
+	wantFull("before a restart")
+	f.Stop()
+	f = startStore(t, dir, "0", size)
+	wantFull("after a restart")
+	want := &bucket.Space{Capacity: 56 << 20, Free: 8 << 20, LimitedBySize: true, Folders: map[string]int64{"acme": object, "globex": object, ".sgwtmp": object}}
+	if diff := cmp.Diff(want, f.space()); diff != "" {
+		t.Error(diff)
+	}
+
+	must(t, f.RemoveObject(t.Context(), f.Bucket, "globex/b", minio.RemoveObjectOptions{}))
+	must(t, f.complete(pending))
+	must(t, f.put("acme/new"))
+}
+
+func TestSpaceExcludesTheShareThatMustStayFree(t *testing.T) {
+	if s := startStore(t, t.TempDir(), "100", "STORE_MAX_SIZE=1.5G").space(); s.Free != 0 || s.LimitedBySize || !s.NearlyFull() {
+		t.Errorf("got %+v, want a store that its file system has filled", s)
+	}
+	if s := startStore(t, t.TempDir(), "0").space(); s.Free <= 0 || s.Capacity < s.Free || s.LimitedBySize {
+		t.Errorf("got %+v, want the space of the file system", s)
+	}
+}
+
+func TestPartOfAnAbortedUploadIsDiscarded(t *testing.T) {
+	dir := t.TempDir()
+	f := startStore(t, dir, "0")
+	u := f.upload("a/aborted")
+	body, sender := io.Pipe()
+	result := make(chan error)
+	go func() {
+		_, err := f.PutObjectPart(t.Context(), f.Bucket, u.key, u.id, 2, body, int64(len(content))+1, minio.PutObjectPartOptions{DisableContentSha256: true})
+		result <- errors.Join(err, body.Close())
+	}()
+	_, err := sender.Write(content) // This returns only after the store has begun to read the part.
+	must(t, errors.Join(err, f.AbortMultipartUpload(t.Context(), f.Bucket, u.key, u.id)))
+	_, err = sender.Write([]byte{0})
+	must(t, errors.Join(err, sender.Close()))
+	if <-result == nil {
+		t.Error("the store acknowledged a part of an aborted upload")
+	}
+	wantNoFiles(t, dir)
 }

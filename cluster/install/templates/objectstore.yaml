@@ -2,6 +2,7 @@
 {{- $store := .Values.objectStore | default dict }}
 {{- if $store.enabled }}
 {{- $metadata := "name: steading-store, namespace: steading-system, labels: {app.kubernetes.io/part-of: steading}" }}
+{{- $size := $store.size | default "50Gi" | quote }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { {{- $metadata }}, annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}}
@@ -10,7 +11,7 @@ spec:
   {{- with $store.storageClassName }}
   storageClassName: {{ quote . }}
   {{- end }}
-  resources: {requests: {storage: {{ $store.size | default "50Gi" | quote }}}}
+  resources: {requests: {storage: {{ $size }}}}
 ---
 # The store accepts connections from backup pods in any namespace and from any ingress controller. Each request needs a signature. The store
 # itself opens no connection.
@@ -59,6 +60,9 @@ spec:
         - {name: AWS_SECRET_ACCESS_KEY, valueFrom: {secretKeyRef: {name: steading-store, key: secretAccessKey}}}
         - {name: STORE_BUCKETS, value: backups}
         - {name: STORE_MIN_FREE_PERCENT, value: {{ $store.minFreePercent | default 10 | quote }}}
+        {{- if $store.enforceSize }}
+        - {name: STORE_MAX_SIZE, value: {{ $size }}}
+        {{- end }}
         - {name: GOMEMLIMIT, value: 100MiB}
         ports: [{name: http, containerPort: 9000}]
         readinessProbe: {httpGet: {path: /_health, port: 9000}, periodSeconds: 2, timeoutSeconds: 5}

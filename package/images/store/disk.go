@@ -74,6 +74,51 @@ func (d disk) sizeOfParts(upload string) (size int64) {
 	return size
 }
 
+// usage returns the bytes in each top-level folder of one bucket, and the total bytes of the objects and parts in all buckets. It does not
+// count the objects' attributes.
+func (d disk) usage(bucket string) (folders map[string]int64, total int64, _ error) {
+	folders = map[string]int64{}
+	err := fs.WalkDir(os.DirFS(d.objects()), ".", func(path string, entry fs.DirEntry, err error) error {
+		var info fs.FileInfo
+		if err == nil && !entry.IsDir() {
+			info, err = entry.Info()
+		}
+		if errors.Is(err, fs.ErrNotExist) { // Another request has deleted the file.
+			return nil
+		}
+		if info == nil {
+			return err
+		}
+		total += info.Size()
+		if segments := strings.SplitN(path, "/", 3); len(segments) == 3 && segments[0] == bucket {
+			folders[segments[1]] += info.Size()
+		}
+		return nil
+	})
+	return folders, total, err
+}
+
+// removeIfRecreated removes an upload's directory if it is no longer the given open directory, and reports whether that was the case.
+func (d disk) removeIfRecreated(upload string, original *os.File) (bool, error) {
+	dir := filepath.Join(d.objects(), upload)
+	before, err := original.Stat()
+	if err != nil {
+		return false, err
+	}
+	now, err := os.Stat(dir)
+	if err == nil && os.SameFile(before, now) {
+		return false, nil
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return false, err
+	}
+	if err := os.RemoveAll(dir); err != nil {
+		return true, err
+	}
+	_ = os.Remove(filepath.Dir(dir)) // This fails if the key has another upload.
+	return true, d.removeUploadMetadata(upload)
+}
+
 // removeUploadMetadata removes the attributes of a finished upload, which the gateway leaves behind.
 func (d disk) removeUploadMetadata(upload string) error {
 	if _, err := os.Stat(filepath.Join(d.objects(), filepath.Dir(upload))); errors.Is(err, fs.ErrNotExist) {

@@ -6,6 +6,7 @@
 //	AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY  the only credential that the store accepts
 //	STORE_BUCKETS                             buckets to create, separated by commas
 //	STORE_MIN_FREE_PERCENT                    the share of the file system that uploads must leave free (default 1)
+//	STORE_MAX_SIZE                            the most that objects and parts may use, such as 50Gi (default 0, which is no limit)
 package main
 
 import (
@@ -51,6 +52,10 @@ func serve(d disk, address string, plain bool) error {
 	if err != nil || minFree < 0 || minFree > 100 {
 		return errors.New("set STORE_MIN_FREE_PERCENT to a number from 0 to 100")
 	}
+	maxSize, err := parseSize(cmp.Or(os.Getenv("STORE_MAX_SIZE"), "0"))
+	if err != nil {
+		return fmt.Errorf("cannot use STORE_MAX_SIZE: %w", err)
+	}
 	gateway, err := open(d, strings.Fields(strings.ReplaceAll(os.Getenv("STORE_BUCKETS"), ",", " ")))
 	if err != nil {
 		return fmt.Errorf("cannot open the buckets in %s: %w", d, err)
@@ -60,7 +65,7 @@ func serve(d disk, address string, plain bool) error {
 		if err := d.repair(); err != nil {
 			return fmt.Errorf("cannot repair the interrupted uploads in %s: %w", d, err)
 		}
-		served = &store{Posix: gateway, disk: d, space: space{dir: string(d), minFreePercent: minFree}}
+		served = &store{Posix: gateway, disk: d, space: newSpace(d, minFree, maxSize)}
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()

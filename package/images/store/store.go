@@ -3,7 +3,9 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -12,15 +14,16 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/versity/versitygw/backend/posix"
+	"github.com/versity/versitygw/s3err"
 	"github.com/versity/versitygw/s3response"
 	"golang.org/x/sys/unix"
 )
 
-// A store adds two guarantees to the gateway's backend: an acknowledged upload is on disk, and uploads do not fill the disk.
+// A store adds two guarantees to the gateway's backend: an acknowledged upload is on disk, and uploads stay within its space.
 type store struct {
 	*posix.Posix
 	disk  disk
-	space space
+	space *space
 	// locked maps the directory of a key's uploads to a channel that is closed when the directory is unlocked.
 	locked sync.Map
 }
@@ -57,9 +60,25 @@ func (s *store) CreateMultipartUpload(ctx context.Context, in s3response.CreateM
 	return s.Posix.CreateMultipartUpload(ctx, in) // The upload is flushed with its first part.
 }
 
+// UploadPart discards a part whose upload was aborted while the part arrived. The gateway would keep that part in a new directory, which no
+// listing shows.
 func (s *store) UploadPart(ctx context.Context, in *s3.UploadPartInput) (*s3.UploadPartOutput, error) {
-	part := filepath.Join(uploadPath(*in.Bucket, *in.Key, *in.UploadId), strconv.Itoa(int(*in.PartNumber)))
-	return write(s, part, aws.ToInt64(in.ContentLength), in.Body, func() (*s3.UploadPartOutput, error) { return s.Posix.UploadPart(ctx, in) })
+	upload := uploadPath(*in.Bucket, *in.Key, *in.UploadId)
+	dir, err := os.Open(filepath.Join(s.disk.objects(), upload)) // While the directory is open, its inode number is not reused.
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, s3err.GetNoSuchUploadErr(*in.UploadId)
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = dir.Close() }()
+	part := filepath.Join(upload, strconv.Itoa(int(*in.PartNumber)))
+	result, written := write(s, part, aws.ToInt64(in.ContentLength), in.Body, func() (*s3.UploadPartOutput, error) { return s.Posix.UploadPart(ctx, in) })
+	defer s.lock(*in.Bucket, *in.Key)()
+	if aborted, err := s.disk.removeIfRecreated(upload, dir); aborted || err != nil {
+		return nil, cmp.Or[error](err, s3err.GetNoSuchUploadErr(*in.UploadId))
+	}
+	return result, written
 }
 
 func (s *store) UploadPartCopy(ctx context.Context, in *s3.UploadPartCopyInput) (s3response.CopyPartResult, error) {
