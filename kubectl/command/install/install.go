@@ -134,7 +134,11 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	ours.Values, p.values, err = edit(ours.Values, func(v *values) error { return o.chooseStore(ctx, v, at, ours.Chart.Version) })
+	ours.Values, p.values, err = edit(ours.Values, func(v *values) error {
+		err := o.chooseStore(ctx, v, at, ours.Chart.Version)
+		o.limitGrowth(v, at, ours.Chart.Version)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -25,6 +25,8 @@ type storeValues struct {
 	Enabled          *bool                      `json:"enabled,omitempty"`
 	Size             string                     `json:"size,omitempty"`
 	StorageClassName string                     `json:"storageClassName,omitempty"`
+	EnforceSize      *bool                      `json:"enforceSize,omitempty"`
+	MinFreePercent   int                        `json:"minFreePercent,omitempty"`
 	URL              string                     `json:"url,omitempty"`
 	IngressClassName string                     `json:"ingressClassName,omitempty"`
 	GatewayRef       *steading.GatewayReference `json:"gatewayRef,omitempty"`

@@ -1,0 +1,31 @@
+package install
+
+import "testing"
+
+const withLimits = first + " --version 0.9.0"
+
+func TestNewInstallationLimitsItsGrowth(t *testing.T) {
+	k3s.want(t, withLimits+" --print values", "enforceSize: true", "minFreePercent: 20", "keepUsageEvents: 90d")
+	k3s.want(t, withLimits+" --print values --object-store=false", "!enforceSize", "!minFreePercent", "keepUsageEvents: 90d")
+	own := file(t, "{objectStore: {enforceSize: false, minFreePercent: 5}, settings: {runtime: {keepUsageEvents: 400d}}}")
+	k3s.want(t, withLimits+" --print values -f "+own, "enforceSize: false", "minFreePercent: 5", "keepUsageEvents: 400d")
+
+	limited := installedWithStore(t, withLimits)
+	limited.want(t, withLimits+" --print values", "enforceSize: true", "minFreePercent: 20", "keepUsageEvents: 90d")
+	limited.want(t, withStore+" --print values", "!enforceSize", "minFreePercent: 20")
+}
+
+func TestPlatformWithEarlierDataGetsNoLimits(t *testing.T) {
+	for name, tc := range map[string]struct {
+		cluster answers
+		flags   string
+	}{
+		"Upgrade":    {installedWithStore(t, withStore), ""},
+		"KeptVolume": {storeVolumeIn("Released", "Retain"), ""},
+		"SavedKeys":  {nil, " --backup-keys " + file(t, "kind: Secret")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k3s.with(tc.cluster).want(t, withLimits+" --print values"+tc.flags, "enabled: true", "!enforceSize", "!minFreePercent", "!keepUsageEvents")
+		})
+	}
+}
