@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/integrity"
 	"github.com/steading-dev/steading/providers/backup/recoverykit"
 	"github.com/steading-dev/steading/providers/backup/schedule"
+	"github.com/steading-dev/steading/providers/backup/storespace"
 	"github.com/steading-dev/steading/providers/backup/transfer"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/providermain"
@@ -33,8 +34,10 @@ var provider = providermain.Provider{
 	},
 	Setup: func(mgr manager.Manager, o framework.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
+		store := storespace.NewMonitor(o, catalogs)
 		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), finalexport.Setup(mgr, o), bundlerequest.Setup(mgr, o, catalogs),
-			integrity.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o), recoverykit.Setup(mgr, o, catalogs))
+			integrity.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs, store), schedule.SetupWarnings(mgr, o), recoverykit.Setup(mgr, o, catalogs),
+			store.Setup(mgr, o))
 	},
 }
 

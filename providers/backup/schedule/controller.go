@@ -23,20 +23,22 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/integrity"
+	"github.com/steading-dev/steading/providers/backup/storespace"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller of BackupSchedules.
-func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
+func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs, store *storespace.Monitor) error {
 	return framework.Managed[*v1alpha1.BackupSchedule]{
 		Claim: func(mg *v1alpha1.BackupSchedule) framework.Claim {
 			return framework.TenantClaim(mg.Spec.ForProvider.Claim)
 		},
 		Connect: func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
-			return &external{o: o, client: mgr.GetClient(), catalogs: catalogs}, nil
+			return &external{o: o, client: mgr.GetClient(), catalogs: catalogs, store: store}, nil
 		},
 		Watches: []source.Source{
+			&store.Changes,
 			framework.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *v1alpha1.TenantExport) bool {
 				return now.Status.Phase.Final()
 			}))),
@@ -54,6 +56,7 @@ type external struct {
 	o        framework.Options
 	client   client.Client
 	catalogs *catalog.Catalogs
+	store    *storespace.Monitor
 
 	catalog *catalog.Catalog
 	exports []v1alpha1.TenantExport
@@ -92,6 +95,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 		p.problem(steading.ReasonBundleShrunk, "the bundles of environment %s have shrunk by half, so their expiry is suspended; if no data was lost, annotate the environment's newest TenantExport with %s=true",
 			name, names.AnnotationSizeAccepted)
 	}
+	p.warnOfSpace(e.store.Warning(ctx, tenant))
 	p.report(mg)
 	p.measure(tenant, len(shrunk))
 	for _, next := range []time.Time{p.next, p.nextRehearsal} {
