@@ -1,0 +1,94 @@
+package doctor
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	bundles "github.com/steading-dev/steading/providers/backup/cli"
+)
+
+// history returns a TenantExport for each line, the oldest first, and the bundles that are in the store. A line has the bundle's ID,
+// followed by its differences from a scheduled full backup of 10 bytes.
+func history(lines ...string) (all []backupv1.TenantExport, stored map[string]bool) {
+	stored = map[string]bool{}
+	for i, line := range lines {
+		words := strings.Fields(line)
+		x, e := backupv1.TenantExport{}, backupv1.EnvironmentExport{Name: "dev", Scheduled: true, Size: 10, WholeSize: 10}
+		e.Bundle, e.Phase, e.StartedAt = words[0], backupv1.Complete, new(metav1.NewTime(time.Unix(int64(i), 0)))
+		stored[e.Bundle] = true
+		for _, word := range words[1:] {
+			switch word {
+			case "requested":
+				e.Scheduled = false
+			case "safety":
+				e.Scheduled, e.SafetyOf = false, "restore"
+			case "defective":
+				e.Defect = &backupv1.Defect{}
+			case "large":
+				e.WholeSize = 20
+			case "files":
+				x.Spec.Files = true
+			case "recreated":
+				e.UID = "new"
+			case "foreign":
+				x.Namespace = "tenant-other"
+			case "running":
+				e.Phase = backupv1.Running
+				delete(stored, e.Bundle)
+			case "deleted":
+				delete(stored, e.Bundle)
+			default:
+				e.Stores = append(e.Stores, backupv1.StoreProgress{Base: strings.TrimPrefix(word, "base=")})
+			}
+		}
+		x.Status.Environments = []backupv1.EnvironmentExport{e}
+		all = append(all, x)
+	}
+	return all, stored
+}
+
+func TestOnlySupersededBackupsAreSuggestedForDeletion(t *testing.T) {
+	for name, tc := range map[string]struct {
+		backups []string
+		wanted  int64
+		want    string
+	}{
+		"OldestFirstUntilEnoughIsFree":    {[]string{"a", "b", "c", "d"}, 20, "a b"},
+		"NewestStays":                     {[]string{"a", "b"}, 100, "a"},
+		"NewestGoodBackupStays":           {[]string{"a", "b", "c defective", "d safety"}, 100, "a"},
+		"DeletedBundleSupersedesNothing":  {[]string{"a deleted", "b", "c", "d deleted"}, 100, "b"},
+		"EachSeriesKeepsItsNewest":        {[]string{"a files", "b foreign", "c", "d recreated"}, 100, ""},
+		"RequestedAndLargerBackupsGoLast": {[]string{"a requested", "b large", "c safety", "d", "e"}, 100, "c d a b"},
+		"BaseOfTheNewestStays":            {[]string{"a", "b base=a", "c base=a"}, 100, "b"},
+		"BaseOfARunningBackupStays":       {[]string{"a", "b", "c running base=a"}, 100, ""},
+		"BaseGoesWithAllDependents":       {[]string{"a", "b base=a", "c base=b", "d", "e"}, 1, "a b c"},
+		"DeletedDependentProtectsNothing": {[]string{"a", "b deleted base=a", "c"}, 100, "a"},
+	} {
+		exports, stored := history(tc.backups...)
+		ids, size := chooseSuperseded(exports, stored, tc.wanted)
+		if got := strings.Join(ids, " "); got != tc.want || size != int64(10*len(ids)) {
+			t.Errorf("%s: chose %q with %d bytes, want %q", name, got, size, tc.want)
+		}
+	}
+}
+
+func TestNearlyFullStoreIsDescribedWithItsRemedies(t *testing.T) {
+	exports, stored := history("a", "b", "c", "d", "e")
+	store := &bundles.Store{Bundles: stored}
+	store.Capacity, store.Free = 100, 15
+	store.Folders = map[string]int64{"acme": 20, "globex": 60, "owners_downloads": 5}
+	if got, want := describeSpace(store), "85% full, with 15B of 100B free; backups by tenant: globex 60B, acme 20B"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got := adviseOnSpace(store, exports); !strings.HasSuffix(got, "run kubectl steading bundles delete a b c") || !strings.Contains(got, "the store's disk") {
+		t.Errorf("got %q, want the command that leads to 60%%, and advice on the disk", got)
+	}
+	store.LimitedBySize = true
+	if got := adviseOnSpace(store, exports[:1]); strings.Contains(got, "bundles delete") || !strings.Contains(got, "objectStore.enforceSize") {
+		t.Errorf("got %q, want no deletion of the only backup, and advice on the size", got)
+	}
+}
