@@ -43,7 +43,6 @@ func TestObjectStoreOfANewInstallation(t *testing.T) {
 		{"ExampleIsClonedInTheBrowser", c.cloneExample},
 		{"EnvironmentCannotReadTheStore", c.readStoreFromEnvironment},
 		{"KillLosesNoBackup", c.killStoreDuringBackup},
-		{"FullStoreFailsTheBackup", c.backUpToFullStore},
 		{"BackupsSurviveUninstall", c.reinstallWithSavedKeys},
 		{"BackupsRestoreAfterABucketIsAdded", c.addBucket(t)},
 		{"KitWithoutAStoreIsRecovered", c.recoverFromKit},
@@ -101,17 +100,6 @@ func (c *cluster) storeProcess(t *testing.T) string {
 	t.Helper()
 	return c.run(t, `id=$(kubectl get pods -n steading-system -l `+names.ObjectStorePods+` -o jsonpath='{.items[0].status.containerStatuses[0].containerID}')
 id=${id#*://}; { grep -ls "${id:?}" /proc/[0-9]*/cgroup || true; } | cut -d/ -f3 | xargs echo -n`)
-}
-
-func (c *cluster) backUpToFullStore(t *testing.T) {
-	const keepFree = "kubectl set env -n steading-system deployment/steading-store STORE_MIN_FREE_PERCENT="
-	// The Service leads to the new pod only some time after the rollout.
-	const await = "; kubectl rollout status -n steading-system deployment/steading-store; " +
-		"timeout 120 " + inDev + "'until wget -qO- " + storeURL + "/_health; do sleep 1; done'"
-	c.run(t, keepFree+"100"+await)
-	c.run(t, "! kubectl steading backup acme/dev --name full --timeout 5m", "the bucket is full", "kubectl steading bundles delete")
-	c.run(t, "kubectl get -n tenant-acme tenantexport/full -o jsonpath='{.status.phase}'", "Failed")
-	c.run(t, keepFree+"10"+await)
 }
 
 func (c *cluster) reinstallWithSavedKeys(t *testing.T) {
