@@ -59,6 +59,61 @@ schema:
             virtualHosted:
               type: boolean
           type: object
+        earlierDestinations:
+          items:
+            properties:
+              bucket:
+                minLength: 3
+                type: string
+              caBundle:
+                type: string
+              credentialsSecretRef:
+                properties:
+                  name:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                type: object
+              endpoint:
+                maxLength: 2048
+                type: string
+              lock:
+                properties:
+                  mode:
+                    enum:
+                    - Governance
+                    - Compliance
+                    type: string
+                  period:
+                    maxLength: 32
+                    type: string
+                type: object
+              maxParts:
+                maximum: 10000
+                minimum: 100
+                type: integer
+              podIdentity:
+                type: boolean
+              prefix:
+                type: string
+              publicEndpoint:
+                maxLength: 2048
+                type: string
+              region:
+                type: string
+              unitEndpoint:
+                maxLength: 2048
+                type: string
+              unitNetworks:
+                items:
+                  type: string
+                maxItems: 64
+                type: array
+              virtualHosted:
+                type: boolean
+            type: object
+          maxItems: 16
+          type: array
         fullEvery:
           maxLength: 32
           type: string

@@ -12,10 +12,16 @@ import (
 //
 // +kubebuilder:validation:XValidation:rule="has(self.destination) || has(self.objectStore)",message="set destination, or enable objectStore in the Helm chart"
 type ProviderConfigSpec struct {
-	// Destination is the bucket in which backup bundles are stored. If it is changed, the bundles in the old bucket are no longer found.
-	// Default: the bucket in objectStore.
+	// Destination is the bucket in which new backup bundles are stored. If it is changed, the bundles in the old bucket are found only if
+	// that bucket is added to earlierDestinations. Default: the bucket in objectStore.
 	// +optional
 	Destination Destination `json:"destination,omitzero"`
+	// EarlierDestinations are the buckets that were the destination before. Their bundles can still be restored, and are deleted when
+	// they expire. Restores fail while one of these buckets is unavailable. A bucket whose Secret does not exist is ignored. Default: none.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +optional
+	EarlierDestinations []Destination `json:"earlierDestinations,omitempty"`
 	// ObjectStore is the bucket in the platform's built-in object store. The Helm chart sets this field. The bucket receives new bundles
 	// unless destination is set. In either case, its bundles can be restored, and are deleted when they expire.
 	// +optional
@@ -128,6 +134,7 @@ func (s *ProviderConfigSpec) DestinationsOf(tenant string) (all []Destination) {
 		}
 	}
 	all = append(all, s.DefaultDestination())
+	all = append(all, s.EarlierDestinations...)
 	if s.ObjectStore != nil && s.Destination.Bucket != "" {
 		all = append(all, *s.ObjectStore)
 	}

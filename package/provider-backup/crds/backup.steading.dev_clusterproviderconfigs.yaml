@@ -57,8 +57,8 @@ spec:
             properties:
               destination:
                 description: |-
-                  Destination is the bucket in which backup bundles are stored. If it is changed, the bundles in the old bucket are no longer found.
-                  Default: the bucket in objectStore.
+                  Destination is the bucket in which new backup bundles are stored. If it is changed, the bundles in the old bucket are found only if
+                  that bucket is added to earlierDestinations. Default: the bucket in objectStore.
                 properties:
                   bucket:
                     description: Bucket is the name of an existing bucket.
@@ -171,6 +171,128 @@ spec:
                 - message: set either credentialsSecretRef or podIdentity
                   rule: has(self.credentialsSecretRef) != (has(self.podIdentity) &&
                     self.podIdentity)
+              earlierDestinations:
+                description: |-
+                  EarlierDestinations are the buckets that were the destination before. Their bundles can still be restored, and are deleted when
+                  they expire. Restores fail while one of these buckets is unavailable. A bucket whose Secret does not exist is ignored. Default: none.
+                items:
+                  description: A Destination is a bucket of an S3 server.
+                  properties:
+                    bucket:
+                      description: Bucket is the name of an existing bucket.
+                      minLength: 3
+                      type: string
+                    caBundle:
+                      description: 'CABundle contains the server''s CA certificates,
+                        as PEM. Default: the public certificate authorities.'
+                      type: string
+                    credentialsSecretRef:
+                      description: CredentialsSecretRef names the Secret in steading-system
+                        with accessKeyID, secretAccessKey and, optionally, sessionToken.
+                      properties:
+                        name:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    endpoint:
+                      description: Endpoint is the URL of the S3 server, such as https://s3.eu-central-1.amazonaws.com.
+                      maxLength: 2048
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a URL without path or password, such as https://s3.example.com
+                        rule: self.matches('^https?://[^/@ ]+/?$')
+                    lock:
+                      description: 'Lock protects each new file of a backup from deletion.
+                        The bucket must have S3 Object Lock enabled. Default: no lock
+                        is set.'
+                      properties:
+                        mode:
+                          default: Governance
+                          description: |-
+                            Mode is Governance, which a user with the bypass permission can override, or Compliance, which nobody can override. Default
+                            Governance.
+                          enum:
+                          - Governance
+                          - Compliance
+                          type: string
+                        period:
+                          description: Period for which a file is locked after it
+                            is written, such as 30d.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write one number up to 9999 followed by the unit
+                              s, m, h or d, such as 90m or 14d; for no limit, leave
+                              the field out
+                            rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                      required:
+                      - period
+                      type: object
+                    maxParts:
+                      description: 'MaxParts is how many parts the S3 server allows
+                        in one multipart upload. Default: 10000, or 1000 at Scaleway.'
+                      format: int32
+                      maximum: 10000
+                      minimum: 100
+                      type: integer
+                    podIdentity:
+                      description: |-
+                        PodIdentity uses the cloud identity of provider-backup's pod instead of credentialsSecretRef: a web identity (IRSA), or EKS Pod
+                        Identity. Default false.
+                      type: boolean
+                    prefix:
+                      description: 'Prefix is a folder in the bucket. Default: its
+                        root.'
+                      type: string
+                    publicEndpoint:
+                      description: |-
+                        PublicEndpoint is the URL of the S3 server outside the platform's cluster. Downloads use it, and so do the pods that copy data on
+                        other clusters, instead of unitEndpoint. Default: the same URLs are used everywhere.
+                      maxLength: 2048
+                      pattern: ^https?://[^/@ ]+/?$
+                      type: string
+                    region:
+                      description: Region of the bucket.
+                      type: string
+                    unitEndpoint:
+                      description: 'UnitEndpoint is the URL at which the pods that
+                        copy data in environments reach the S3 server. Default: the
+                        value of endpoint.'
+                      maxLength: 2048
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a URL without path or password, such as https://s3.example.com
+                        rule: self.matches('^https?://[^/@ ]+/?$')
+                    unitNetworks:
+                      description: |-
+                        UnitNetworks are the CIDRs of the S3 server. In an isolated environment, the pod that copies data can connect only to these CIDRs.
+                        Default: the pod can connect to the server's port at any IP address.
+                      items:
+                        format: cidr
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    virtualHosted:
+                      description: VirtualHosted puts the bucket's name in the hostname
+                        instead of the URL path. Default false.
+                      type: boolean
+                  required:
+                  - bucket
+                  - endpoint
+                  type: object
+                  x-kubernetes-validations:
+                  - message: set either credentialsSecretRef or podIdentity
+                    rule: has(self.credentialsSecretRef) != (has(self.podIdentity)
+                      && self.podIdentity)
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               fullEvery:
                 default: 7d
                 description: |-

@@ -15,6 +15,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -107,6 +108,10 @@ func (cs *Catalogs) open(ctx context.Context, v view) (*Catalog, error) {
 		return cs.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, obj)
 	}
 	err := cmp.Or(get(tenant, claim), get(names.Home(tenant), home), get(config.Spec.KeysSecretRef.Name, keys))
+	// An operator may delete the credential of a bucket that is no longer in use. That must not block new backups.
+	config.Spec.EarlierDestinations = slices.DeleteFunc(config.Spec.EarlierDestinations, func(d v1alpha1.Destination) bool {
+		return !d.PodIdentity && kerrors.IsNotFound(get(d.CredentialsSecretRef.Name, &corev1.Secret{}))
+	})
 	destinations := v.destinations(&config.Spec)
 	var buckets []bucket.Config
 	for _, d := range destinations {
