@@ -110,6 +110,20 @@ spec:
                         m, h or d, such as 90m or 14d; for no limit, leave the field
                         out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                  keepObsolete:
+                    description: |-
+                      KeepObsolete is how long a backup that no user requested is retained after its purpose has ended, such as 30d. For scheduled backups,
+                      the period starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts
+                      when they finish. Backups that were taken while the field was not set are never deleted by it, and a shorter period applies only to
+                      new backups. While the field is set, spec.backup.schedule skips previews and the environments of coding agents. Default: these
+                      backups are retained until an operator deletes them.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write one number up to 9999 followed by the unit s,
+                        m, h or d, such as 90m or 14d; for no limit, leave the field
+                        out
+                      rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   minInterval:
                     default: 12h
                     description: MinInterval is the shortest time that an environment's

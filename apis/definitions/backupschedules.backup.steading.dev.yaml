@@ -53,6 +53,9 @@ schema:
                 keepDeleted:
                   maxLength: 32
                   type: string
+                keepObsolete:
+                  maxLength: 32
+                  type: string
                 minInterval:
                   maxLength: 32
                   type: string

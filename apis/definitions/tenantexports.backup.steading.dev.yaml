@@ -137,6 +137,21 @@ schema:
                 items:
                   type: string
                 type: array
+              obsolescence:
+                properties:
+                  compositeUID:
+                    type: string
+                  minPeriod:
+                    maxLength: 32
+                    type: string
+                  period:
+                    maxLength: 32
+                    type: string
+                  since:
+                    type: string
+                  tenantUID:
+                    type: string
+                type: object
               pausedSeconds:
                 type: integer
               phase:

@@ -63,6 +63,8 @@ const (
 	AnnotationAwakeUntil = "steading.dev/awake-until"
 	// AnnotationRestart on an Environment restarts it once for each new value.
 	AnnotationRestart = "steading.dev/restart"
+	// AnnotationPullRequest on an Environment marks a preview. Its value is the URL of the pull request.
+	AnnotationPullRequest = "steading.dev/pull-request"
 	// LabelAgent on an Environment identifies the coding agent that created it through MCP.
 	LabelAgent = "steading.dev/agent"
 	// LabelAgentGrant on an Environment is the session ID of the grant under which a coding agent created it. It is set only for grants

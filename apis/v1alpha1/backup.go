@@ -99,6 +99,13 @@ type TenantBackup struct {
 	// value is how long that backup is retained, such as 30d. Default: no such backup is taken.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
+	// KeepObsolete is how long a backup that no user requested is retained after its purpose has ended, such as 30d. For scheduled backups,
+	// the period starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts
+	// when they finish. Backups that were taken while the field was not set are never deleted by it, and a shorter period applies only to
+	// new backups. While the field is set, spec.backup.schedule skips previews and the environments of coding agents. Default: these
+	// backups are retained until an operator deletes them.
+	// +optional
+	KeepObsolete Period `json:"keepObsolete,omitempty"`
 }
 
 // Retention is a retention policy. A bundle is retained if any of the fields selects it.

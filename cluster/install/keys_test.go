@@ -97,7 +97,12 @@ func keyGroups() map[string]keyGroup {
 		// Any user may set these keys on a claim. The composition function reads the key rehearsal only to keep its own temporary
 		// Environment and to choose the wording of a message. A backup copies the keys project and send-ignored for the kubectl plugin.
 		"no provider acts on them": {
-			keys: "agent agent-grant compose-of compose-sources compose-volumes entrypoints project rehearsal send-ignored up-by",
+			keys: "agent-grant compose-sources compose-volumes entrypoints project rehearsal send-ignored up-by",
+		},
+		// The tenant's backup schedule skips an Environment with the key agent or pull-request, and a Secret with the key compose-of can
+		// expire. Users who can set these keys can also delete the object.
+		"they only shorten the life of the object's own data": {
+			keys: "agent compose-of pull-request",
 		},
 		"no label or annotation": {
 			keys: `steading.dev/ chart-secrets claim context-credential definitions-asked hosts machine-credential object task-order

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"time"
+
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -142,6 +144,10 @@ type EnvironmentExport struct {
 	// ExpiresAt is when the bundle will be deleted. If it is absent, the retention policy or an operator deletes the bundle.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+	// Obsolescence records when the Tenant's spec.backup.keepObsolete deletes a scheduled backup or a safety copy. Absent for other
+	// backups, and for backups that were taken before v0.9.0.
+	// +optional
+	Obsolescence *Obsolescence `json:"obsolescence,omitempty"`
 	// SafetyOf is set for a safety copy. It names the TenantRestore that took this backup before replacing the environment's data.
 	// +optional
 	SafetyOf string `json:"safetyOf,omitempty"`
@@ -159,6 +165,38 @@ func (e *EnvironmentExport) Good() bool { return e.Phase == Complete && e.Defect
 
 // Sealed reports whether the export finished and produced a bundle, even a defective one.
 func (e *EnvironmentExport) Sealed() bool { return e.Phase == Complete || e.Defect != nil }
+
+// End returns when the bundle will be deleted. It returns zero if no time is set yet.
+func (e *EnvironmentExport) End() time.Time {
+	switch o := e.Obsolescence; {
+	case e.ExpiresAt != nil:
+		return e.ExpiresAt.Time
+	case o != nil && o.Since != nil && o.Period != "":
+		return o.Since.Add(o.Period.Duration())
+	default:
+		return time.Time{}
+	}
+}
+
+// Obsolescence is the state of a backup that no user requested. It is separate from expiresAt, because its period can be cancelled, and
+// releases before v0.9.0 delete a bundle at expiresAt unconditionally.
+type Obsolescence struct {
+	// TenantUID is the UID of the composite of the Tenant that took the backup. No other Tenant starts the period.
+	TenantUID types.UID `json:"tenantUID"`
+	// CompositeUID is the UID of the composite of the Environment that the backup belongs to. It changes when a deleted environment is
+	// recreated from its backups.
+	CompositeUID types.UID `json:"compositeUID"`
+	// MinPeriod is the value that spec.backup.keepObsolete had when the backup was taken. If it is absent, the backup gets no period.
+	// +optional
+	MinPeriod steading.Period `json:"minPeriod,omitempty"`
+	// Period is how long the backup is retained once it is obsolete: the longer of minPeriod and spec.backup.keepObsolete. Absent if either
+	// is not set, or if another Tenant took the backup.
+	// +optional
+	Period steading.Period `json:"period,omitempty"`
+	// Since is when the period started. Absent while the backup still has a purpose.
+	// +optional
+	Since *metav1.Time `json:"since,omitempty"`
+}
 
 // A Defect is a problem that makes a backup incomplete or unusable.
 type Defect struct {

@@ -10,10 +10,10 @@ import (
 	"github.com/steading-dev/steading/internal/client/forge"
 )
 
-// Annotations in which the preview command records the pull request that an environment runs. No provider reads them.
+// Annotations in which the preview command records the pull request that an environment runs.
 const (
 	// AnnotationPullRequest is the pull request's URL.
-	AnnotationPullRequest = names.LabelPrefix + "pull-request"
+	AnnotationPullRequest = names.AnnotationPullRequest
 	// AnnotationCommit is the last commit that was applied.
 	AnnotationCommit = names.LabelPrefix + "commit"
 	// AnnotationBranch is the pull request's source branch.

@@ -743,6 +743,52 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  obsolescence:
+                    description: |-
+                      Obsolescence records when the Tenant's spec.backup.keepObsolete deletes a scheduled backup or a safety copy. Absent for other
+                      backups, and for backups that were taken before v0.9.0.
+                    properties:
+                      compositeUID:
+                        description: |-
+                          CompositeUID is the UID of the composite of the Environment that the backup belongs to. It changes when a deleted environment is
+                          recreated from its backups.
+                        type: string
+                      minPeriod:
+                        description: MinPeriod is the value that spec.backup.keepObsolete
+                          had when the backup was taken. If it is absent, the backup
+                          gets no period.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
+                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                      period:
+                        description: |-
+                          Period is how long the backup is retained once it is obsolete: the longer of minPeriod and spec.backup.keepObsolete. Absent if either
+                          is not set, or if another Tenant took the backup.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write one number up to 9999 followed by the unit
+                            s, m, h or d, such as 90m or 14d; for no limit, leave
+                            the field out
+                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                      since:
+                        description: Since is when the period started. Absent while
+                          the backup still has a purpose.
+                        format: date-time
+                        type: string
+                      tenantUID:
+                        description: TenantUID is the UID of the composite of the
+                          Tenant that took the backup. No other Tenant starts the
+                          period.
+                        type: string
+                    required:
+                    - compositeUID
+                    - tenantUID
+                    type: object
                   pausedSeconds:
                     description: PausedSeconds is how long workloads were frozen or
                       scaled to zero. It does not include the time that they took
