@@ -91,6 +91,10 @@ func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
 	}
 	if v.Settings.Backup.on() || at.backups.on() || v.ObjectStore.on() {
 		spec.Backup = nightlyBackups()
+		// A Tenant that exists, or that returns to the backups of an earlier installation, must not gain a setting that deletes data.
+		if at.tenant(t.Name) == nil && at.keptVolume() == nil {
+			spec.Backup.KeepObsolete = "30d"
+		}
 	}
 	t.addTo(&spec, v)
 	return spec
