@@ -400,7 +400,7 @@ spec:
   selector:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
-    steading.dev/revision: d1f11396acb33deb003329e6
+    steading.dev/revision: 53ec3879de546b5e4a8b6e87
     steading.dev/service: db
 ---
 apiVersion: v1
@@ -479,7 +479,7 @@ metadata:
       from its registry: ask the operator for a pull Secret'
     steading.dev/image-facts: '{"image":"postgres:17","volumes":["/var/lib/postgresql/data"],"cmd":["postgres"]}'
     steading.dev/needs: ""
-    steading.dev/template: 8b00f3c0915eb1c5c1e3e26c
+    steading.dev/template: 9f664713cc629a54d7db2d02
   labels:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
@@ -503,11 +503,11 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: service
         steading.dev/memory: 1Gi
-        steading.dev/preparation: cf0857fdc3c078d3ba825f62
+        steading.dev/preparation: 8af369b48f88d1f02841c307
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: service
-        steading.dev/revision: d1f11396acb33deb003329e6
+        steading.dev/revision: 53ec3879de546b5e4a8b6e87
         steading.dev/service: db
     spec:
       affinity:
@@ -667,7 +667,7 @@ metadata:
   annotations:
     steading.dev/full-start: localhost, and an alias with _ or a dot, need a sidecar
     steading.dev/needs: acme-devops-service-db
-    steading.dev/template: 17ede41e7456109c02cbb099
+    steading.dev/template: 45c3b1c13d66137d91369ee9
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
@@ -692,7 +692,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: devops
-        steading.dev/preparation: 52338f41ae7444cad60b4ccd
+        steading.dev/preparation: 04932fdfc035fa51a7ef30f8
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: runtime
