@@ -41,7 +41,7 @@ func (o *Add) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := o.configure(ctx, cluster, &r.claim.Spec); err != nil {
+	if err := o.configure(ctx, cluster, r); err != nil {
 		return err
 	}
 	if o.DryRun != client.DryRunClient {

@@ -1,6 +1,7 @@
 package contexts
 
 import (
+	"encoding/base64"
 	"encoding/pem"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"sync"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
@@ -34,22 +36,31 @@ func TestEndpoint(t *testing.T) {
 		"NoCA":            {host: public, platform: platform, want: "no CA certificate"},
 		"KeepsTheServer":  {spec: registered, host: tunnel, ca: "ca", platform: platform, want: public + " <nil>"},
 		"RotatedCA":       {spec: registered, host: public, ca: "new", platform: platform, want: public + " <nil>"},
-		"WrongKubeconfig": {spec: registered, host: tunnel, ca: "other", platform: platform, want: "another cluster"},
+		"RebuiltInTunnel": {spec: registered, host: tunnel, ca: "other", platform: platform, want: "--server"},
+		"RebuiltInPlace":  {spec: registered, host: tunnel, ca: "other", flag: public, platform: platform, want: public + " <nil>"},
+		"AnotherCluster": {
+			spec: registered, host: "https://it's.test", ca: "other", platform: platform,
+			want: `kubectl patch -n tenant-acme context.steading.dev/lab --type merge -p '{"spec": {"server": "https://it\u0027s.test"}}'`,
+		},
 	} {
 		config := &rest.Config{Host: tc.host, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(tc.ca)}}
-		err := (&Add{Server: tc.flag}).setEndpoint(&tc.spec, config, tc.platform)
-		if got := fmt.Sprint(tc.spec.Server, " ", err); !strings.Contains(got, tc.want) || err == nil && string(tc.spec.CABundle) != tc.ca {
-			t.Errorf("%s: got %q and the CA %q, want %q", name, got, tc.spec.CABundle, tc.want)
+		claim := &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "lab"}, Spec: tc.spec}
+		err := (&Add{Server: tc.flag}).setEndpoint(claim, config, tc.platform)
+		if got := fmt.Sprint(claim.Spec.Server, " ", err); !strings.Contains(got, tc.want) || err == nil && string(claim.Spec.CABundle) != tc.ca {
+			t.Errorf("%s: got %q and the CA %q, want %q", name, got, claim.Spec.CABundle, tc.want)
 		}
 	}
 }
 
-// A fakeAPI serves as both the platform and a cluster with Traefik. It records the writes that are not dry runs.
+// A fakeAPI serves as both the platform and a cluster with Traefik, each at its own URL. It records the writes that are not dry runs.
 type fakeAPI struct {
 	// context is the stored Context, or "". refused is the tenant's resource whose creation fails with status.
 	context, refused string
 	status           int
+	// ownCluster gives both clusters the same UIDs. asOwner forbids reading the platform's namespaces.
+	ownCluster, asOwner bool
 
+	platformHost   string
 	mu             sync.Mutex
 	writes, bodies string
 }
@@ -68,6 +79,12 @@ func (a *fakeAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		a.writes += last + " "
 		a.bodies += string(body)
+	case last == "namespaces" && a.asOwner && r.Host == a.platformHost:
+		w.WriteHeader(http.StatusForbidden)
+	case (last == "namespaces" || last == "resourcequotas") && a.ownCluster:
+		response = `{"items": [{"metadata": {"uid": "platform"}}]}`
+	case last == "namespaces" || last == "resourcequotas":
+		response = fmt.Sprintf(`{"items": [{"metadata": {"uid": %q}}]}`, r.Host)
 	case last == "lab" && a.context == "":
 		w.WriteHeader(http.StatusNotFound)
 	case last == "lab":
@@ -82,20 +99,30 @@ func (a *fakeAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, response)
 }
 
-func (a *fakeAPI) add(t *testing.T, flags string) string {
+// serve starts a server, and returns its kubeconfig file, its host and its CA.
+func (a *fakeAPI) serve(t *testing.T) (file, host string, ca []byte) {
 	t.Helper()
 	server := httptest.NewTLSServer(a)
-	defer server.Close()
-	file := filepath.Join(t.TempDir(), "kubeconfig")
-	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	t.Cleanup(server.Close)
+	file = filepath.Join(t.TempDir(), "kubeconfig")
+	ca = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	if err := clientcmd.WriteToFile(api.Config{
 		CurrentContext: "lab", Contexts: map[string]*api.Context{"lab": {Cluster: "lab"}},
 		Clusters: map[string]*api.Cluster{"lab": {Server: server.URL, CertificateAuthorityData: ca}},
 	}, file); err != nil {
 		t.Fatal(err)
 	}
+	return file, server.Listener.Addr().String(), ca
+}
+
+func (a *fakeAPI) add(t *testing.T, flags string) string {
+	t.Helper()
+	platform, host, _ := a.serve(t)
+	file, _, ca := a.serve(t)
+	a.platformHost = host
+	a.context = strings.ReplaceAll(a.context, "$CA", base64.StdEncoding.EncodeToString(ca))
 	var out strings.Builder
-	cmd := addCommand(client.WithKubeconfig(file))
+	cmd := addCommand(client.WithKubeconfig(platform))
 	cmd.SetArgs(append(strings.Fields("acme/lab --yes --wait=false --server https://lab.test "+flags), "--from-kubeconfig", file))
 	cmd.SetOut(&out)
 	cmd.SetErr(&out)
@@ -119,6 +146,14 @@ func TestAdd(t *testing.T) {
 		"Repeated": {
 			api:   &fakeAPI{context: fmt.Sprintf(stored, `{"secretRef": {"name": "old"}}`), refused: "secrets", status: http.StatusConflict},
 			flags: "-o yaml", prints: "maxEnvironments: 3", writes: account + "old lab ", sends: `"tls.key":null,"token":"dG9rZW4="`,
+		},
+		"NewAsOwner":         {api: &fakeAPI{asOwner: true}, prints: "lab created", writes: account + "secrets contexts "},
+		"Platform":           {api: &fakeAPI{ownCluster: true}, prints: "selects the platform's own cluster"},
+		"PlatformAsOwner":    {api: &fakeAPI{ownCluster: true, asOwner: true}, prints: "selects the platform's own cluster"},
+		"MovedToThePlatform": {api: &fakeAPI{ownCluster: true, context: fmt.Sprintf(stored, `{"secretRef": {"name": "old"}}`)}, prints: "selects the platform's own cluster"},
+		"AlreadyThePlatform": {
+			api:    &fakeAPI{ownCluster: true, context: fmt.Sprintf(stored, `{"secretRef": {"name": "old"}}, "caBundle": "$CA"`)},
+			prints: "Warning: this Context registers the platform's own cluster", writes: account + "secrets lab ",
 		},
 		"DryRun":              {api: &fakeAPI{}, flags: "--dry-run=server -o yaml", prints: "name: context-lab"},
 		"NotAnOwner":          {api: &fakeAPI{refused: "contexts", status: http.StatusForbidden}, prints: "Error:"},

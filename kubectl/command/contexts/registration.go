@@ -1,6 +1,7 @@
 package contexts
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -50,6 +51,11 @@ func readRegistration(ctx context.Context, platform *client.Client, text string)
 }
 
 func (r *registration) isNew() bool { return r.stored == nil }
+
+// keepsCA reports whether the Context exists, and already trusts the kubeconfig's CA.
+func (r *registration) keepsCA() bool {
+	return !r.isNew() && bytes.Equal(r.stored.Spec.CABundle, r.claim.Spec.CABundle)
+}
 
 func (r *registration) secret() client.Ref {
 	return secrets.Named(r.claim.Namespace, r.claim.Spec.Credentials.SecretRef.Name)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"strings"
 
 	"k8s.io/client-go/rest"
 
@@ -18,7 +19,8 @@ import (
 )
 
 // configure applies the kubeconfig, the flags and the cluster's ingress controller to a Context's spec.
-func (o *Add) configure(ctx context.Context, cluster *client.Client, spec *steading.ContextSpec) error {
+func (o *Add) configure(ctx context.Context, cluster *client.Client, r *registration) error {
+	spec := &r.claim.Spec
 	platform, err := o.Caller.Config()
 	if err != nil {
 		return err
@@ -30,7 +32,7 @@ func (o *Add) configure(ctx context.Context, cluster *client.Client, spec *stead
 	if err != nil {
 		return fmt.Errorf("cannot select the cluster to register: %w", err)
 	}
-	if err := o.setEndpoint(spec, config, platform.Host); err != nil {
+	if err := o.setEndpoint(r.claim, config, platform.Host); err != nil {
 		return err
 	}
 	switch administrator, err := cluster.May(ctx, "*", client.NewRef("*", "", "*")); {
@@ -39,29 +41,43 @@ func (o *Add) configure(ctx context.Context, cluster *client.Client, spec *stead
 	case !administrator:
 		return fmt.Errorf("you are not an administrator of the cluster at %s: use an administrator's kubeconfig", config.Host)
 	}
+	if err := o.checkNotPlatform(ctx, cluster, r); err != nil {
+		return err
+	}
 	spec.MaxEnvironments = cmp.Or(o.MaxEnvironments, spec.MaxEnvironments)
 	return o.setExposure(ctx, cluster, spec)
 }
 
-func (o *Add) setEndpoint(spec *steading.ContextSpec, config *rest.Config, platformURL string) error {
+func (o *Add) setEndpoint(claim *steading.Context, config *rest.Config, platformURL string) error {
+	spec := &claim.Spec
 	if err := rest.LoadTLSFiles(config); err != nil {
 		return fmt.Errorf("cannot read a file that the kubeconfig refers to: %w", err)
 	}
 	sameCA := bytes.Contains(spec.CABundle, bytes.TrimSpace(config.CAData))
+	otherCluster := spec.Server != "" && !sameCA && spec.Server != cmp.Or(o.Server, config.Host)
 	switch {
 	case len(config.CAData) == 0:
 		return errors.New("the kubeconfig has no CA certificate, which the platform needs to verify the cluster: set its certificate-authority")
-	case spec.Server != "" && !sameCA && spec.Server != cmp.Or(o.Server, config.Host):
-		return fmt.Errorf("the Context already registers another cluster, at %s: choose another name", spec.Server)
 	// A platform on this computer, as with make up, can reach a loopback address.
-	case o.Server+spec.Server == "" && isLoopback(config.Host) && !isLoopback(platformURL):
+	case o.Server == "" && (spec.Server == "" || otherCluster) && isLoopback(config.Host) && !isLoopback(platformURL):
 		return fmt.Errorf("the platform cannot reach the kubeconfig's URL %s: pass the cluster's external URL, as in --server https://203.0.113.7:6443", config.Host)
+	case otherCluster:
+		return otherClusterError(claim, cmp.Or(o.Server, config.Host))
 	}
 	spec.Server = cmp.Or(o.Server, spec.Server, config.Host)
 	if !sameCA {
 		spec.CABundle = config.CAData
 	}
 	return nil
+}
+
+// otherClusterError explains how to replace a Context's cluster. Environments are pinned to the Context's name, so a rebuilt cluster cannot
+// get a new name.
+func otherClusterError(claim *steading.Context, server string) error {
+	patch := fmt.Sprintf(`{"spec": {"server": %q}}`, server)
+	return fmt.Errorf("the Context already registers another cluster, at %s. To add a second cluster, choose another name. To replace a lost cluster, "+
+		"repeat this command after you have run: kubectl patch -n %s context.%s/%s --type merge -p '%s'",
+		claim.Spec.Server, claim.Namespace, steading.Group, claim.Name, strings.ReplaceAll(patch, "'", `\u0027`))
 }
 
 func isLoopback(server string) bool {

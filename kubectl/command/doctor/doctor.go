@@ -86,6 +86,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 		{"Nodes", at.withSettings(at.checkNodes)}, {"Certificates", at.withSettings(at.checkCertificates)}, {"Routes", at.withSettings(at.checkRoutes)},
 		{"Gate", at.withSettings(at.checkGate)}, {"Login", at.withSettings(at.checkLogin)}, {"Registries", at.withSettings(at.checkRegistries)},
 		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
+		{"Contexts", at.checkContexts},
 	}
 	if len(only) > 0 {
 		all = slices.DeleteFunc(all, func(q namedCheck) bool { return !slices.Contains(only, q.name) })
