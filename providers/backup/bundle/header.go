@@ -62,7 +62,7 @@ func (k *Keys) openHeader(start []byte, key string) (header, fileKey []byte, err
 	}
 	fileKey, err = age.DecryptHeader(header, k.Identities...)
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong {
-		return nil, nil, refuse(WrongKey, "no identity can decrypt %s: add the identity of a recipient that is listed in the bundle's %s", key, infoFile)
+		return nil, nil, refuse(WrongKey, "no identity in the platform's keys can decrypt %s: ask an operator to add the keys that were saved earlier, with kubectl steading install --backup-keys FILE", key)
 	}
 	if err != nil {
 		return nil, nil, refuse(BundleDamaged, "cannot open the header of %s: %v", key, err)
