@@ -91,6 +91,10 @@ func keyGroups() map[string]keyGroup {
 		"on an Account, by operators and the platform": {
 			keys: "requires-epoch",
 		},
+		// Without these keys, an operator's next recover adds a kit's settings again. They also time the first kit after a recovery.
+		"on a Tenant or a ClusterProviderConfig, by whoever may change its spec": {
+			keys: "recovered-at recovery-finished-at",
+		},
 		"outside Kubernetes: in a chart by its author, or on a machine by its administrator": {
 			keys: "min-version stands-for supports workload workload-namespace workload-uid",
 		},

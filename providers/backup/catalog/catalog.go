@@ -65,7 +65,7 @@ type Catalog struct {
 
 	client   client.Reader
 	catalogs *Catalogs
-	// adopted is the UID of another tenant whose bundles the operator has allowed this tenant to use.
+	// adopted lists the UIDs of other tenants whose bundles the operator has allowed this tenant to use.
 	adopted string
 	// earlier holds the destinations of Buckets[1:].
 	earlier []v1alpha1.Destination

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
 
 // readBackFile is the file in a bundle's folder that records when the bundle was verified.
@@ -32,8 +33,8 @@ func (c *Catalog) Bundle(ctx context.Context, id string) (*bundle.Bundle, error)
 	if err != nil {
 		return nil, err
 	}
-	if err := b.BelongsTo(string(c.Tenant.UID), c.adopted); err != nil {
-		return nil, fmt.Errorf("%w with the Tenant's annotation %s: %s", err, names.AnnotationAdoptFrom, b.TenantUID)
+	if err := b.BelongsTo(append(adoption.UIDs(c.adopted), string(c.Tenant.UID))...); err != nil {
+		return nil, fmt.Errorf("%w with the Tenant's annotation %s: %s", err, names.AnnotationAdoptFrom, adoption.Join(c.adopted, b.TenantUID))
 	}
 	return c.unlock(ctx, b)
 }

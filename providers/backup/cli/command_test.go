@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"filippo.io/age"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
@@ -28,7 +30,7 @@ func must[T any](value T, err error) T {
 }
 
 func run(ctx context.Context, out io.Writer, args ...string) error {
-	root := Command(nil)
+	root := Command(func() (*rest.Config, error) { return nil, errors.New("there is no kubeconfig") })
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetOut(out)
 	root.SetArgs(append([]string{}, args...))

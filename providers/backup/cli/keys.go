@@ -39,7 +39,7 @@ func (k keysCommand) run(_ context.Context, c *session) error {
 type publicCommand struct{}
 
 func (publicCommand) run(ctx context.Context, c *session) error {
-	d, err := c.destination(ctx)
+	d, err := c.open(ctx, c.kit) // The keys need no credential.
 	if err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ type recoverCommand struct {
 }
 
 func (x recoverCommand) run(ctx context.Context, c *session) error {
-	kit, err := c.kit()
+	kit, err := c.renewedKit(ctx)
 	if err != nil {
 		return err
 	}

@@ -54,10 +54,29 @@ func (c *session) kit() (*recovery.Kit, error) {
 	return recovery.Read(file, identities)
 }
 
-func (c *session) destination(ctx context.Context) (_ *recovery.Destination, err error) {
+// renewedKit returns the kit, with credentials that its buckets accept.
+func (c *session) renewedKit(ctx context.Context) (*recovery.Kit, error) {
+	kit, err := c.kit()
+	if err != nil {
+		return nil, err
+	}
+	renewal := recovery.Renewal{Endpoint: c.Endpoint, Say: func(line string) { c.printf("%s", line) }}
+	if platform, err := c.cluster(); err == nil { // A kit is also usable without a kubeconfig.
+		renewal.Platform = platform
+	}
+	return kit, renewal.Run(ctx, kit)
+}
+
+// destination returns the buckets and keys of the kit, or else of the platform.
+func (c *session) destination(ctx context.Context) (*recovery.Destination, error) {
+	return c.open(ctx, func() (*recovery.Kit, error) { return c.renewedKit(ctx) })
+}
+
+// open is like destination, but reads the kit with the given function.
+func (c *session) open(ctx context.Context, kit func() (*recovery.Kit, error)) (_ *recovery.Destination, err error) {
 	var from recovery.Getter
 	if c.KitFile != "" || c.Identity != "" {
-		from, err = c.kit()
+		from, err = kit()
 	} else {
 		from, err = c.cluster()
 	}

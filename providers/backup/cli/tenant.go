@@ -27,7 +27,7 @@ func (x importTenantCommand) run(ctx context.Context, c *session) (err error) {
 	endpoint := cmp.Or(x.OwnEndpoint, c.Endpoint)
 	if c.KitFile != "" || c.Identity != "" {
 		endpoint = x.OwnEndpoint
-		i.Kit, err = c.kit()
+		i.Kit, err = c.renewedKit(ctx)
 		if err != nil {
 			return err
 		}

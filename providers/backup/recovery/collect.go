@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
 
 const configKind = "ClusterProviderConfig"
@@ -127,7 +128,7 @@ func derived(o *unstructured.Unstructured) bool {
 }
 
 // transient matches the annotations that must not be copied to the recreated object.
-var transient = regexp.MustCompile(`crossplane\.io/|^steading\.dev/(abandon|break-glass)$`)
+var transient = regexp.MustCompile(`crossplane\.io/|^steading\.dev/(abandon|break-glass|recovered-at|recovery-finished-at)$`)
 
 // prepare edits an object so that it can be created on a new control plane.
 func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error {
@@ -137,6 +138,9 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 	uid, err := compositeUID(ctx, c, o)
 	if err != nil {
 		return err
+	}
+	if o.GroupVersionKind() == tenantKind { // Some bundles may still belong to the Tenant's predecessors.
+		uid = adoption.Join(uid, annotations[names.AnnotationAdoptFrom])
 	}
 	if uid != "" {
 		annotations[names.AnnotationAdoptFrom] = uid

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bucket"
@@ -12,7 +13,8 @@ import (
 // providerConfig duplicates part of provider-backup's ClusterProviderConfig; see [Cluster] for the reason. A test checks that the two
 // match.
 type providerConfig struct {
-	Spec struct {
+	Metadata metav1.ObjectMeta `json:"metadata"`
+	Spec     struct {
 		Destination   *destinationConfig            `json:"destination"`
 		ObjectStore   *destinationConfig            `json:"objectStore"`
 		Tenants       []tenantConfig                `json:"tenants"`

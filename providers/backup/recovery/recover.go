@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,14 +15,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
 
-// A Recovery creates a kit's objects on a newly installed platform. It adds the kit's backup keys and settings to those of the
-// installation, and changes no other existing object, so it is safe to run again.
+// A Recovery creates a kit's objects on a newly installed platform. Its first run adds the kit's backup keys and settings to the
+// existing configs and Tenants. A later run only creates missing objects, so it never brings back a revoked member or recipient.
 type Recovery struct {
 	Client Cluster
 	// Backups holds the bundles in the bucket. It is nil if the platform has no backups.
@@ -51,21 +55,31 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 		if !ready[namespace] || isLoginKey(item) { // Skip the ticket key, which kits of v0.5.0 contain.
 			continue
 		}
-		create := r.create
-		switch kind := item.GroupVersionKind(); {
-		case kind == secretKind && namespace == names.SystemNamespace && item.GetName() == keys:
+		if item.GroupVersionKind() == secretKind && namespace == names.SystemNamespace && item.GetName() == keys {
 			continue
-		case kind == backupConfigKind:
-			create = r.addBackupSettings
 		}
-		switch outcome, err := create(ctx, item.DeepCopy()); {
+		switch outcome, err := r.recoverItem(ctx, k, item.DeepCopy()); {
 		case err != nil:
 			failures = append(failures, fmt.Errorf("%s: %w", describe(item), err))
 		case item.GetKind() != eventKind && item.GetKind() != dayKind:
 			r.Say(describe(item) + ": " + outcome)
 		}
 	}
-	return errors.Join(failures...)
+	if err := errors.Join(failures...); err != nil {
+		return err
+	}
+	return r.finish(ctx)
+}
+
+func (r Recovery) recoverItem(ctx context.Context, k *Kit, o *unstructured.Unstructured) (outcome string, err error) {
+	if o.GetKind() != configKind && o.GroupVersionKind() != tenantKind {
+		return r.create(ctx, o)
+	}
+	err = retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
+		outcome, err = r.addSettings(ctx, k, o.DeepCopy())
+		return err
+	})
+	return outcome, err
 }
 
 func awaitNamespace(ctx context.Context, c Cluster, namespace string, patience time.Duration) error {
@@ -108,14 +122,12 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 }
 
 func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ error) {
-	if uid := wanted.GetAnnotations()[names.AnnotationAdoptFrom]; uid != "" && existing.GetAnnotations()[names.AnnotationAdoptFrom] != uid {
-		return "", fmt.Errorf("the object exists without the annotation %s: %s, so it does not adopt existing resources; see docs/reference/recovery.md", names.AnnotationAdoptFrom, uid)
+	uids := wanted.GetAnnotations()[names.AnnotationAdoptFrom]
+	if newest, _, _ := strings.Cut(uids, ","); newest != "" && !slices.Contains(adoption.UIDs(existing.GetAnnotations()[names.AnnotationAdoptFrom]), newest) {
+		return "", fmt.Errorf("the object exists without the annotation %s: %s, so it does not adopt existing resources; see docs/reference/recovery.md", names.AnnotationAdoptFrom, uids)
 	}
 	if !reflect.DeepEqual(wanted.Object["data"], existing.Object["data"]) {
 		return "exists with data that differs from the kit, and is left unchanged", nil
-	}
-	if wanted.GetKind() == configKind && !reflect.DeepEqual(wanted.Object["spec"], existing.Object["spec"]) {
-		return "exists with settings that differ from the kit, and is left unchanged", nil // The chart may have created the config.
 	}
 	return "exists", nil
 }
@@ -140,7 +152,8 @@ func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) 
 	case err != nil && reason == "":
 		return nil, "", err
 	case good != nil && good.Defect() == nil:
-		return from, "its newest good bundle", nil
+		gets, err = r.describeNewest(ctx, good)
+		return from, gets, err
 	case err != nil && reason != bundle.BundleNotFound:
 		return from, fmt.Sprintf("a bundle only after this error is fixed: %v", err), nil
 	case newest == nil:
@@ -150,4 +163,20 @@ func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) 
 	export := cmp.Or(good, newest).Export
 	from["export"] = export
 	return from, "backup " + export + ", which is incomplete", nil
+}
+
+// describeNewest describes what an environment gets if its newest good bundle is b. The Tenant cannot read that bundle if it was written by
+// a Tenant that was created after the kit. Only an operator can tell whether that was the same team.
+func (r Recovery) describeNewest(ctx context.Context, b *bundle.Bundle) (string, error) {
+	tenant, err := r.Client.Get(ctx, tenantKind, names.SystemNamespace, b.Tenant)
+	if err != nil {
+		return "", err
+	}
+	uid, err := compositeUID(ctx, r.Client, tenant)
+	adopted := tenant.GetAnnotations()[names.AnnotationAdoptFrom]
+	if adopted == "" || b.BelongsTo(append(adoption.UIDs(adopted), uid)...) == nil {
+		return "its newest good bundle", err
+	}
+	return fmt.Sprintf("an older bundle, if there is one. Warning: its newest backup, %s, belongs to a later Tenant of the same name. "+
+		"If that was the same team, set the Tenant's annotation %s: %s, and restore that backup", b.Export, names.AnnotationAdoptFrom, adoption.Join(adopted, b.TenantUID)), err
 }

@@ -159,6 +159,22 @@ func TestRecovery(t *testing.T) {
 	}
 }
 
+func TestABackupOfATenantThatIsNewerThanTheKitIsReported(t *testing.T) {
+	kit := &Kit{Items: parse(`
+- {apiVersion: steading.dev/v1alpha1, kind: Tenant, metadata: {name: acme, namespace: steading-system, annotations: {steading.dev/adopt-from: lost}}}
+- {apiVersion: steading.dev/v1alpha1, kind: Environment, metadata: {name: dev, namespace: tenant-acme}, spec: {type: runtime}}`)}
+	for uid, want := range map[string]string{"lost": "its newest good bundle", "later": "march, belongs to a later Tenant"} {
+		d := newDestination(t)
+		seal(t, d, "dev", time.February)
+		seal(t, d, "dev", time.March, ofTenant(uid))
+		var last string
+		r := Recovery{Client: cluster(rebuilt), Patience: time.Minute, Say: func(line string) { last = line }, Backups: must(d.Backups(t.Context(), ""))}
+		if err := r.Run(t.Context(), kit); err != nil || !strings.Contains(last, want) {
+			t.Errorf("got %q and %v, want %q", last, err, want)
+		}
+	}
+}
+
 func TestInvalidKitFilesAreRejected(t *testing.T) {
 	for name, k := range map[string]*Kit{"newer": {Version: 2}, "other kinds": {Version: 1, Items: parse(rebuilt)}, "null": {Version: 1, Items: parse("[null]")}} {
 		if _, err := throughAFile(k); err == nil {

@@ -2,91 +2,110 @@ package recovery
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"maps"
-	"reflect"
+	"slices"
+	"strings"
+	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
 
-// addKeys adds the kit's backup keys to the keys that the installation has generated. It returns the name of the Secret that holds both, or
-// "" if there is nothing to combine.
-func (r Recovery) addKeys(ctx context.Context, k *Kit) (secret string, _ error) {
-	saved, err := readConfig(ctx, k)
-	var live *providerConfig
-	if err == nil {
-		live, err = readConfig(ctx, r.Client)
+// The annotations in which a recovery records its progress, as times in RFC 3339.
+const (
+	// AnnotationRecoveredAt on a Tenant or a ClusterProviderConfig records that it has received the settings of a kit.
+	AnnotationRecoveredAt = "steading.dev/recovered-at"
+	// AnnotationFinishedAt on provider-backup's ClusterProviderConfig records that a recovery has created all objects.
+	AnnotationFinishedAt = "steading.dev/recovery-finished-at"
+)
+
+var specPath = []string{"spec"}
+
+// addSettings recovers a Tenant or a config, which the new installation may have created already.
+func (r Recovery) addSettings(ctx context.Context, k *Kit, saved *unstructured.Unstructured) (outcome string, _ error) {
+	live, err := r.Client.Get(ctx, saved.GroupVersionKind(), saved.GetNamespace(), saved.GetName())
+	if kerrors.IsNotFound(err) {
+		return r.createSettings(ctx, saved)
 	}
-	if errors.Is(err, ErrNoDestination) {
-		return "", nil
+	if err == nil && saved.GroupVersionKind() == backupConfigKind {
+		err = r.fitDestinations(ctx, k, saved, live)
 	}
 	if err != nil {
 		return "", err
 	}
-	old, current := &corev1.Secret{}, &corev1.Secret{}
-	err = errors.Join(readSecret(ctx, k, saved.Spec.KeysSecretRef.Name, old), readSecret(ctx, r.Client, live.Spec.KeysSecretRef.Name, current))
-	if kerrors.IsNotFound(err) { // The kit's Secret is created like any other.
-		return "", nil
+	before := live.Object["spec"]
+	if awaitsSettings(saved, live) {
+		live.Object["spec"] = merge(specPath, saved.Object["spec"], before, defaultsOf(live))
+		annotate(live, AnnotationRecoveredAt, now())
+		annotate(live, names.AnnotationAdoptFrom, adoption.Join(saved.GetAnnotations()[names.AnnotationAdoptFrom], live.GetAnnotations()[names.AnnotationAdoptFrom]))
+		_, err = r.Client.in(live.GroupVersionKind(), live.GetNamespace()).Update(ctx, live, metav1.UpdateOptions{})
+	} else {
+		_, err = compare(saved, live)
 	}
-	if err != nil {
-		return "", err
-	}
-	merged, err := bundle.MergeKeys(current.Data, old.Data)
-	if err != nil {
-		return "", err
-	}
-	outcome := "exists"
-	if !reflect.DeepEqual(merged, current.Data) {
-		outcome = "the kit's keys were added"
-		patch, err := json.Marshal(map[string]any{"data": merged})
-		if err == nil {
-			_, err = r.Client.in(secretKind, names.SystemNamespace).Patch(ctx, current.Name, types.MergePatchType, patch, metav1.PatchOptions{})
-		}
-		if err != nil {
-			return "", err
-		}
-	}
-	r.Say(fmt.Sprintf("Secret %s/%s: %s", names.SystemNamespace, current.Name, outcome))
-	return current.Name, nil
+	return describeMerge(differences(specPath, before, live.Object["spec"]), differences(specPath, saved.Object["spec"], live.Object["spec"])), err
 }
 
-// addBackupSettings recovers provider-backup's config. The kit's spec.objectStore is never used, because it describes the lost cluster. A
-// platform that has only its own object store gets the kit's destination and other settings.
-func (r Recovery) addBackupSettings(ctx context.Context, saved *unstructured.Unstructured) (outcome string, _ error) {
-	wanted, _ := saved.Object["spec"].(map[string]any)
-	delete(wanted, "objectStore")
-	live, err := r.Client.Get(ctx, backupConfigKind, "", saved.GetName())
-	switch {
-	case kerrors.IsNotFound(err) && wanted["destination"] == nil:
-		return "skipped, because it names only the object store, which this platform does not have", nil
-	case kerrors.IsNotFound(err):
-		return r.create(ctx, saved)
-	case err != nil:
-		return "", err
+// createSettings creates a Tenant or a config. The kit's spec.objectStore is never used, because it describes the lost cluster.
+func (r Recovery) createSettings(ctx context.Context, saved *unstructured.Unstructured) (outcome string, _ error) {
+	if saved.GroupVersionKind() == backupConfigKind {
+		unstructured.RemoveNestedField(saved.Object, "spec", "objectStore")
+		if text(saved, "spec", "destination", "bucket") == "" {
+			return "skipped, because it names only the object store, which this platform does not have", nil
+		}
 	}
-	spec, _ := live.Object["spec"].(map[string]any)
-	if spec["objectStore"] == nil {
-		return compare(saved, live)
-	}
-	delete(wanted, "keysSecretRef") // See addKeys.
-	merged := maps.Clone(spec)
-	maps.Copy(merged, wanted)
-	saved.Object["spec"] = merged
-	if spec["destination"] != nil || reflect.DeepEqual(merged, spec) {
-		return compare(saved, live)
-	}
-	patch, err := json.Marshal(map[string]any{"spec": wanted})
-	if err == nil {
-		_, err = r.Client.in(backupConfigKind, "").Patch(ctx, live.GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
-	}
-	return "the kit's settings were added", err
+	annotate(saved, AnnotationRecoveredAt, now())
+	_, err := r.Client.in(saved.GroupVersionKind(), saved.GetNamespace()).Create(ctx, saved, metav1.CreateOptions{})
+	return "created", err
 }
+
+// awaitsSettings reports whether a live object has never had the kit's settings. Any other object may have lost a setting on purpose.
+func awaitsSettings(saved, live *unstructured.Unstructured) bool {
+	created := saved.GetCreationTimestamp()
+	isOriginal := !created.IsZero() && created.Equal(new(live.GetCreationTimestamp()))
+	// A Tenant that v0.8.0 has recovered has only the adoption annotation. If an operator has set it by hand, the recovery is still to come.
+	adopted := live.GetAnnotations()[names.AnnotationAdoptFrom] != "" &&
+		!slices.Contains(managersOf(live, "metadata", "annotations", names.AnnotationAdoptFrom), annotateManager)
+	return live.GetAnnotations()[AnnotationRecoveredAt] == "" && !isOriginal && !adopted
+}
+
+func describeMerge(added, differing []string) string {
+	outcome := "exists"
+	if len(added) > 0 {
+		outcome = "the kit's settings were added: " + strings.Join(added, ", ")
+	}
+	if len(differing) > 0 {
+		outcome += "; these settings differ from the kit, and are left unchanged: " + strings.Join(differing, ", ")
+	}
+	return outcome
+}
+
+// finish records the end of the first complete run, so that provider-backup writes a kit of the recovered platform.
+func (r Recovery) finish(ctx context.Context) error {
+	config, err := r.Client.Get(ctx, backupConfigKind, "", names.DefaultProviderConfig)
+	switch {
+	case kerrors.IsNotFound(err):
+		return nil
+	case err == nil && config.GetAnnotations()[AnnotationRecoveredAt] != "" && config.GetAnnotations()[AnnotationFinishedAt] == "":
+		patch := fmt.Appendf(nil, `{"metadata": {"annotations": {%q: %q}}}`, AnnotationFinishedAt, now())
+		_, err = r.Client.in(backupConfigKind, "").Patch(ctx, config.GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
+	}
+	if err != nil {
+		return fmt.Errorf("cannot record the end of the recovery; run this command again: %w", err)
+	}
+	return nil
+}
+
+// annotate sets an annotation, unless the value is empty.
+func annotate(o *unstructured.Unstructured, key, value string) {
+	if value != "" {
+		o.SetAnnotations(labels.Merge(o.GetAnnotations(), map[string]string{key: value}))
+	}
+}
+
+func now() string { return time.Now().UTC().Format(time.RFC3339) }

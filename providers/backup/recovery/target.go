@@ -12,16 +12,19 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
 
-// A targetTenant is the Tenant that an [Import] restores into. It can read its own bundles, and those of one predecessor.
+// A targetTenant is the Tenant that an [Import] restores into. It can read its own bundles, and those of its predecessors.
 type targetTenant struct {
 	// claim is the Tenant object. If the Tenant does not exist yet, claim is nil and uid is empty.
 	claim            *unstructured.Unstructured
 	uid, predecessor string
 }
 
-func (h targetTenant) admit(b *bundle.Bundle) error { return b.BelongsTo(h.uid, h.predecessor) }
+func (h targetTenant) admit(b *bundle.Bundle) error {
+	return b.BelongsTo(append(adoption.UIDs(h.predecessor), h.uid)...)
+}
 
 // readTarget reads the target Tenant and determines its predecessor. The predecessor is the tenant UID in the Tenant's adoption annotation.
 // Without the annotation, it is the tenant UID of the newest bundle that does not belong to the target Tenant.

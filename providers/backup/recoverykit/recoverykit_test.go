@@ -15,6 +15,7 @@ import (
 	dto "github.com/prometheus/client_model/go"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -187,6 +188,30 @@ func TestARebuiltPlatformKeepsTheKitsOfTheLostPlatform(t *testing.T) {
 	w.want(lost...)
 	w.after(6*time.Hour - time.Minute)
 	w.want(-98*time.Hour, 6*time.Hour)
+}
+
+func TestTheFirstKitOfARecoveredPlatformFollowsItsRecovery(t *testing.T) {
+	for name, lost := range map[string][]time.Duration{"KitsInTheBucket": {-100 * time.Hour}, "KitFromAFile": nil} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			for _, d := range lost {
+				w.bucket.Put(map[string][]byte{names.Kit(apiserver.Start.Add(d)): {0}})
+			}
+			annotate := func(key string) {
+				metav1.SetMetaDataAnnotation(&w.config.ObjectMeta, key, w.api.Clock.Now().Format(time.RFC3339))
+				must(0, w.api.Update(t.Context(), w.config))
+			}
+			w.api.Clock.Step(24 * time.Hour) // The recovery enables kits a day after the installation.
+			annotate(recovery.AnnotationRecoveredAt)
+			w.after(10 * time.Minute)
+			annotate(recovery.AnnotationFinishedAt)
+			w.after(0)
+			w.want(lost...)
+			w.after(settleTime)
+			w.after(time.Hour)
+			w.want(append(lost, 24*time.Hour+10*time.Minute+settleTime)...)
+		})
+	}
 }
 
 func TestInvalidKitSettingsAreReported(t *testing.T) {

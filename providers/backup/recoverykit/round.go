@@ -82,9 +82,7 @@ func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 	}
 	switch {
 	case r.inherited():
-		// Delay the first kit by recoveryTime. A rebuilt platform is empty until its recovery has run, and a kit of the empty platform must
-		// not become the newest kit.
-		s.Next = new(metav1.NewTime(schedule.Next(r.config.CreationTimestamp.Add(recoveryTime))))
+		s.Next = new(metav1.NewTime(r.firstKit(schedule)))
 	case s.LastSuccess != nil && slices.Equal(s.Recipients, r.config.Spec.RecoveryKit.Recipients):
 		s.Next = new(metav1.NewTime(schedule.Next(s.LastSuccess.Time)))
 	case s.Next == nil || s.Next.After(r.now):
@@ -92,12 +90,40 @@ func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 	}
 }
 
-// recoveryTime is how long a rebuilt platform waits before it writes a kit.
-const recoveryTime = time.Hour
+const (
+	// recoveryTime is how long a rebuilt platform waits for its recovery to finish.
+	recoveryTime = time.Hour
+	// settleTime is how long the recovered claims have to get their composites, whose UIDs a kit records.
+	settleTime = time.Minute
+)
 
-// inherited reports whether the newest kit is older than the config, and therefore belongs to an earlier platform.
+// firstKit returns when a rebuilt platform writes its first kit. A kit of the platform before its recovery must not become the newest kit.
+// After the recovery the kit is urgent, because new bundles belong to Tenant UIDs that the older kits do not have.
+func (r round) firstKit(schedule *policy.Schedule) time.Time {
+	if finished := r.annotatedTime(recovery.AnnotationFinishedAt); !finished.IsZero() {
+		return finished.Add(settleTime)
+	}
+	return schedule.Next(r.rebuiltAt().Add(recoveryTime))
+}
+
+// inherited reports whether the platform was rebuilt, and has written no kit since.
 func (r round) inherited() bool {
-	return r.status.LastSuccess != nil && r.status.LastSuccess.Before(&r.config.CreationTimestamp)
+	if r.status.LastSuccess == nil {
+		return !r.annotatedTime(recovery.AnnotationRecoveredAt).IsZero()
+	}
+	return r.status.LastSuccess.Time.Before(r.rebuiltAt())
+}
+
+// rebuiltAt returns the time of the config's creation, or of the latest step of its recovery.
+func (r round) rebuiltAt() time.Time {
+	times := []time.Time{r.config.CreationTimestamp.Time, r.annotatedTime(recovery.AnnotationRecoveredAt), r.annotatedTime(recovery.AnnotationFinishedAt)}
+	return slices.MaxFunc(times, time.Time.Compare)
+}
+
+// annotatedTime returns the time in an annotation of the config, or the zero time.
+func (r round) annotatedTime(key string) time.Time {
+	at, _ := time.Parse(time.RFC3339, r.config.Annotations[key])
+	return at
 }
 
 func (r round) write(ctx context.Context, b *bucket.Bucket) error {

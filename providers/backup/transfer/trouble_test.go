@@ -103,7 +103,7 @@ func TestAnOperatorCanAssignBundlesToARecreatedTenant(t *testing.T) {
 	change(w, &runtimev1.Home{ObjectMeta: inSystem("acme")}, func(h *runtimev1.Home) { h.Spec.ForProvider.Identity.UID = "namesake" })
 	w.want(w.restore("before", "first").Progress, v1alpha1.Failed, names.AnnotationAdoptFrom+": tenant")
 	change(w, &steading.Tenant{ObjectMeta: inSystem("acme")}, func(x *steading.Tenant) {
-		metav1.SetMetaDataAnnotation(&x.ObjectMeta, names.AnnotationAdoptFrom, "tenant")
+		metav1.SetMetaDataAnnotation(&x.ObjectMeta, names.AnnotationAdoptFrom, "successor,tenant")
 	})
 	w.want(w.restore("after", "first").Progress, v1alpha1.Complete)
 	w.wantData("one")

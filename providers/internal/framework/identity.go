@@ -2,6 +2,7 @@ package framework
 
 import (
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
@@ -60,7 +62,7 @@ func Ours(obj client.Object, id v1alpha1.Identity, adoptFrom string) error {
 	if ok && found == id {
 		return nil
 	}
-	if ok && adoptFrom == string(found.UID) && found.Tenant == id.Tenant && found.Environment == id.Environment {
+	if ok && slices.Contains(adoption.UIDs(adoptFrom), string(found.UID)) && found.Tenant == id.Tenant && found.Environment == id.Environment {
 		return nil
 	}
 	e := &NotOursError{What: ensure.Describe(obj), Want: id}
