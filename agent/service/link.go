@@ -90,6 +90,15 @@ func (l Link) afterAddress(host string) string {
 	return "\t" + strings.Join(l.Aliases[host], " ") + "\n"
 }
 
+// Forward forwards a local port to an address, until the context ends.
+func Forward(ctx context.Context, port, to string) error {
+	if err := forwardLocal(ctx, port, to); err != nil {
+		return fmt.Errorf("cannot forward localhost port %s to %s: %w", port, to, err)
+	}
+	<-ctx.Done()
+	return nil
+}
+
 func forwardLocal(ctx context.Context, port, to string) error {
 	for _, local := range []string{"127.0.0.1", "::1"} {
 		l, err := new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(local, port))

@@ -18,6 +18,7 @@ const (
 	PrepareCommand  = "prepare-service"
 	StartCommand    = "start"
 	LinkCommand     = "link"
+	ForwardCommand  = "forward"
 	OnceCommand     = "once"
 	AsCommand       = "as"
 	RestCommand     = "rest"

@@ -19,6 +19,7 @@
 //	agent thaw ID                resumes the suspended processes
 //	agent prepare-service PLAN   fills a service's volumes, and waits for its dependencies
 //	agent link LINK              maintains a service's aliases in /etc/hosts, forwards its local ports, and serves docker's resolver
+//	agent forward PORT ADDRESS   forwards a local port, so that kubectl steading install can try a bucket from the cluster
 //	agent once SECONDS COMMAND   runs the command unless it has completed for this change
 //	agent finish SECONDS COMMAND is like once, but as the init of a long-running container, which idles afterwards
 //	agent repeat-result          prints the result of once or finish, and makes the idle container exit with it again
@@ -149,6 +150,8 @@ func run(ctx context.Context, args []string) error {
 		return prepareService(ctx, args[1])
 	case len(args) == 2 && args[0] == service.LinkCommand:
 		return link(ctx, args[1])
+	case len(args) == 3 && args[0] == service.ForwardCommand:
+		return service.Forward(ctx, args[1], args[2])
 	case len(args) > 2 && args[0] == service.OnceCommand:
 		return once(ctx, args[1], args[2:])
 	case len(args) > 2 && args[0] == service.FinishCommand:
