@@ -4,8 +4,10 @@ package podport
 import (
 	"errors"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
+	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
@@ -28,6 +30,25 @@ func Dial(cfg *rest.Config, at *url.URL) (httpstream.Connection, error) {
 	needsSPDY := func(err error) bool { return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err) }
 	remote, _, err := portforward.NewFallbackDialerForStreaming(first, second, needsSPDY).Dial(portforward.PortForwardProtocolV1Name)
 	return remote, err
+}
+
+// Connect returns a connection to a port of a pod. If nothing listens on the port, the connection is closed.
+func Connect(cfg *rest.Config, namespace, pod string, port int) (net.Conn, error) {
+	server, _, err := rest.DefaultServerUrlFor(cfg)
+	if err != nil {
+		return nil, err
+	}
+	remote, err := Dial(cfg, server.JoinPath("/api/v1/namespaces", namespace, "pods", pod, "portforward"))
+	if err != nil {
+		return nil, err
+	}
+	near, far := net.Pipe()
+	go func() {
+		_ = Carry(remote, strconv.Itoa(port), far) // The caller reports the closed connection.
+		_ = far.Close()
+		_ = remote.Close()
+	}()
+	return near, nil
 }
 
 // Carry copies between conn and the port, over the two streams that the kubelet expects for a connection.

@@ -49,6 +49,8 @@ type Config struct {
 	VirtualHosted bool
 	// Dial is optional.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
+	// NoProxy ignores the proxy environment variables.
+	NoProxy bool
 }
 
 // A Bucket is a client for one S3 bucket. It is safe for concurrent use. Its errors contain no credential and no request ID.
@@ -84,6 +86,9 @@ func New(c Config) (*Bucket, error) {
 	transport, err := httptransport.Transport(c.CA, c.Dial)
 	if err != nil {
 		return nil, err
+	}
+	if c.NoProxy {
+		transport.Proxy = nil
 	}
 	b := &Bucket{
 		name: c.Bucket, prefix: prefix, clock: &clockTransport{next: transport}, virtualHosted: c.VirtualHosted,
@@ -205,6 +210,20 @@ var advice = map[string]string{ //nolint:gosec // The messages mention credentia
 	"RequestTimeTooSkewed":  "synchronize the clocks",
 }
 
+// A codedError is an error response of the S3 server.
+type codedError struct {
+	error
+	code string
+}
+
+func (e codedError) Unwrap() error { return e.error }
+
+// Code returns the S3 error code in err, such as NoSuchBucket, or "".
+func Code(err error) string {
+	coded, _ := errors.AsType[codedError](err)
+	return coded.code
+}
+
 func (b *Bucket) wrapError(err error, verb, what string) error {
 	if err == nil {
 		return nil
@@ -217,7 +236,7 @@ func (b *Bucket) wrapError(err error, verb, what string) error {
 	case answer.Code == "NoSuchKey":
 		err = fs.ErrNotExist
 	default:
-		err = fmt.Errorf("%w %.60s: %.200s", ErrServer, answer.Code, cmp.Or(advice[answer.Code], answer.Message))
+		err = codedError{fmt.Errorf("%w %.60s: %.200s", ErrServer, answer.Code, cmp.Or(advice[answer.Code], answer.Message)), answer.Code}
 	}
 	return fmt.Errorf("cannot %s %s in bucket %s: %w", verb, what, b.name, err)
 }

@@ -33,10 +33,11 @@ func ListFiles(ctx context.Context, s Source, dir string) (Listing, error) {
 // List returns the bundles below a folder, ordered by ID.
 func List(ctx context.Context, s Source, dir string) ([]Entry, error) {
 	files, err := ListFiles(ctx, s, dir)
-	return files.entries(), err
+	return files.Entries(), err
 }
 
-func (l Listing) entries() (all []Entry) {
+// Entries returns the bundles in the listing, ordered by ID.
+func (l Listing) Entries() (all []Entry) {
 	complete := map[string]bool{}
 	for _, key := range l {
 		if id := idOf(key); checkPath(id) == nil {
@@ -51,7 +52,7 @@ func (l Listing) entries() (all []Entry) {
 
 // Of returns the IDs of an environment's bundles that have a manifest, the newest first.
 func (l Listing) Of(environment string) (ids []string) {
-	for _, e := range l.entries() {
+	for _, e := range l.Entries() {
 		if _, of, _ := names.BundleOf(e.ID); e.Complete && of == environment {
 			ids = append(ids, e.ID)
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,19 +32,9 @@ func (t storeTunnel) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 	if len(pods.Items) == 0 {
 		return nil, errStoreDown
 	}
-	server, _, err := rest.DefaultServerUrlFor(t.config)
-	if err != nil {
-		return nil, err
-	}
-	remote, err := podport.Dial(t.config, server.JoinPath("/api/v1/namespaces", names.SystemNamespace, "pods", pods.Items[0].GetName(), "portforward"))
+	conn, err := podport.Connect(t.config, names.SystemNamespace, pods.Items[0].GetName(), names.ObjectStorePort)
 	if err != nil {
 		return nil, fmt.Errorf("cannot forward a port to the object store: %w", err)
 	}
-	near, far := net.Pipe()
-	go func() {
-		_ = podport.Carry(remote, strconv.Itoa(names.ObjectStorePort), far) // The S3 client reports the closed connection.
-		_ = far.Close()
-		_ = remote.Close()
-	}()
-	return near, nil
+	return conn, nil
 }

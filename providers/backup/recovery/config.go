@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"encoding/json"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,6 +17,7 @@ type providerConfig struct {
 	Metadata metav1.ObjectMeta `json:"metadata"`
 	Spec     struct {
 		Destination   *destinationConfig            `json:"destination"`
+		Earlier       []destinationConfig           `json:"earlierDestinations"`
 		ObjectStore   *destinationConfig            `json:"objectStore"`
 		Tenants       []tenantConfig                `json:"tenants"`
 		KeysSecretRef steading.LocalSecretReference `json:"keysSecretRef"`
@@ -44,6 +46,13 @@ type destinationConfig struct {
 		Mode   string          `json:"mode"`
 		Period steading.Period `json:"period"`
 	} `json:"lock"`
+}
+
+// BucketConfig returns the client configuration for a destination of provider-backup's config, given as JSON.
+func BucketConfig(destination []byte, credential *corev1.Secret) (bucket.Config, error) {
+	var d destinationConfig
+	err := json.Unmarshal(destination, &d)
+	return d.bucket(credential), err
 }
 
 func (d destinationConfig) bucket(credential *corev1.Secret) bucket.Config {

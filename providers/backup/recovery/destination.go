@@ -40,6 +40,8 @@ type Destination struct {
 
 	// store is the built-in object store, if it holds only earlier bundles.
 	store *bucket.Bucket
+	// earlier lists the buckets that were the platform's destination before.
+	earlier []destinationConfig
 	// tenants lists the tenants that have their own buckets. open connects to such a bucket.
 	tenants []tenantConfig
 	open    func(destinationConfig) (*bucket.Bucket, error)
@@ -62,6 +64,16 @@ func (d *Destination) Holding(folder string) (all bucket.Set, _ error) {
 		}
 	}
 	all = append(all, d.Bucket)
+	for _, config := range d.earlier {
+		b, err := d.open(config)
+		if kerrors.IsNotFound(err) || errors.Is(err, errNotInKit) { // The provider also ignores a bucket without its Secret.
+			continue
+		}
+		if err != nil {
+			return nil, fmt.Errorf("cannot use the earlier destination %s: %w", config.Bucket, err)
+		}
+		all = append(all, b)
+	}
 	if d.store != nil {
 		all = append(all, d.store)
 	}
@@ -89,7 +101,7 @@ func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destin
 		return nil, err
 	}
 	usual := cmp.Or(spec.Destination, spec.ObjectStore, &destinationConfig{})
-	d := &Destination{PodIdentity: usual.PodIdentity, InCluster: usual == spec.ObjectStore, tenants: spec.Tenants}
+	d := &Destination{PodIdentity: usual.PodIdentity, InCluster: usual == spec.ObjectStore, earlier: spec.Earlier, tenants: spec.Tenants}
 	d.Keys, err = bundle.ParseKeys(keys.Data)
 	if err != nil {
 		return nil, fmt.Errorf("cannot use Secret %s: %w", keys.Name, err)
