@@ -35,6 +35,8 @@ type artifact struct {
 	byNodes bool
 	// optional is true if the platform works without the artifact.
 	optional bool
+	// agent is true for the image of Steading's agent.
+	agent bool
 }
 
 // A renderedRelease holds the manifests that Helm will apply.
@@ -171,7 +173,7 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 	}
 	all = append(all, byProvider,
 		artifact{byNodes: true, ref: cmp.Or(given.CanonicalImage, defaults.CanonicalImage) + ":" + version},
-		artifact{byNodes: true, ref: cmp.Or(given.AgentImage, registry+"/agent") + ":" + chart.Version},
+		artifact{byNodes: true, agent: true, ref: cmp.Or(given.AgentImage, registry+"/agent") + ":" + chart.Version},
 		artifact{byNodes: true, ref: cmp.Or(backup.UnitImage, names.UnitImage(chart.Repository, chart.Version))})
 	gate := cmp.Or(given.Gate, &runtimev1.GateSettings{})
 	all = append(all, gateArtifacts(cmp.Or(gate.Image, names.GateImage(chart.Repository, chart.Version)), version, byProvider.secrets)...)

@@ -3,18 +3,17 @@ package install
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"net/url"
 	"os"
+	"path"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/yaml"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
-	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
 
 // Backups specify the backup bucket. Its credential is read from the environment variables of the AWS CLI.
@@ -30,7 +29,12 @@ type Backups struct {
 // requested reports whether a flag enables backups.
 func (b Backups) requested() bool { return b.Bucket != "" || b.ObjectStore != nil && *b.ObjectStore }
 
-const defaultKeysSecret = "backup-keys"
+//nolint:gosec // G101: these are the names of Secrets and variables.
+const (
+	defaultKeysSecret   = "backup-keys"
+	defaultBucketSecret = "backup-bucket"
+	credentialVariables = "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+)
 
 // keysSecret returns the name of the Secret with the backup keys.
 func keysSecret(v *values, at *cluster) string {
@@ -42,18 +46,22 @@ type backupSettings backupv1.ProviderConfigSpec
 
 func (s backupSettings) on() bool { return s.Destination.Bucket != "" }
 
-func (b Backups) choose(s *backupSettings, at *cluster) error {
-	d := &s.Destination
+// choose applies --bucket and --bucket-region to the settings.
+func (b Backups) choose(s *backupSettings, p *plan) error {
+	d, live := &s.Destination, p.at.backups
+	p.former = live.Destination
 	if b.Bucket != "" {
-		u, err := url.Parse(b.Bucket)
-		if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") == "" {
-			return terminal.UsageError("write --bucket as https://SERVER/BUCKET, such as https://s3.eu-central-1.amazonaws.com/acme-backups")
+		to, err := parseBucket(b.Bucket)
+		if err != nil {
+			return err
 		}
-		d.Endpoint = u.Scheme + "://" + u.Host
-		d.Bucket, d.Prefix, _ = strings.Cut(strings.Trim(u.Path, "/"), "/")
-		s.KeysSecretRef.Name = cmp.Or(s.KeysSecretRef.Name, at.backups.KeysSecretRef.Name, defaultKeysSecret)
-		if !d.PodIdentity && !at.backups.Destination.PodIdentity {
-			d.CredentialsSecretRef.Name = cmp.Or(d.CredentialsSecretRef.Name, at.backups.Destination.CredentialsSecretRef.Name, "backup-bucket")
+		if !live.on() {
+			p.former = *d
+		}
+		p.moveDestination(s, to)
+		s.KeysSecretRef.Name = cmp.Or(s.KeysSecretRef.Name, live.KeysSecretRef.Name, defaultKeysSecret)
+		if !d.PodIdentity && !live.Destination.PodIdentity {
+			d.CredentialsSecretRef.Name = cmp.Or(d.CredentialsSecretRef.Name, live.Destination.CredentialsSecretRef.Name, defaultBucketSecret)
 		}
 	}
 	if b.Region != "" && !s.on() {
@@ -63,50 +71,69 @@ func (b Backups) choose(s *backupSettings, at *cluster) error {
 	return nil
 }
 
-// generatesKeys reports whether the platform gets new backup keys. If only the values name a bucket, the operator supplies the keys.
-func (b Backups) generatesKeys(v *values, at *cluster) bool {
-	return (b.Bucket != "" || v.ObjectStore.on()) && b.KeysFile == "" && at.secret(keysSecret(v, at)) == nil
-}
-
-// keys returns the Secret with the backup keys, if it has to be written. It never drops an existing key, because earlier backups are
-// encrypted with it.
-func (b Backups) keys(v *values, at *cluster) ([]*corev1.Secret, error) {
-	name := keysSecret(v, at)
-	if b.generatesKeys(v, at) {
-		keys, err := bundles.NewKeys()
-		return []*corev1.Secret{newSecret(name, keys)}, err
-	}
-	if b.KeysFile == "" {
-		return nil, nil
-	}
-	text, err := os.ReadFile(b.KeysFile)
-	if err != nil {
-		return nil, fmt.Errorf("cannot read the --backup-keys file: %w", err)
-	}
-	saved := &corev1.Secret{}
-	if yaml.Unmarshal(text, saved) != nil || len(saved.Data) == 0 { // Do not wrap the parser's error: it could quote a key.
-		return nil, fmt.Errorf("%s does not contain a Secret: pass the file that uninstall wrote", b.KeysFile)
-	}
-	keys, err := bundles.MergeKeys(cmp.Or(at.secret(name), saved).Data, saved.Data)
-	if err != nil {
-		return nil, fmt.Errorf("cannot use the keys in %s: %w", b.KeysFile, err)
-	}
-	return []*corev1.Secret{newSecret(name, keys)}, nil
-}
-
-// secrets returns the Secret with the credential for --bucket, unless it exists.
-func (b Backups) secrets(s backupSettings, at *cluster) ([]*corev1.Secret, error) {
-	name, id, key := s.Destination.CredentialsSecretRef.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
+// moveDestination points the destination at a location. The settings of the former server do not carry over to another server, and an
+// earlier destination gets back the settings that it had.
+func (p *plan) moveDestination(s *backupSettings, to backupv1.Destination) {
+	d, given := &s.Destination, p.given.Settings.Backup.Destination
+	earlier := slices.Concat(s.EarlierDestinations, p.at.backups.EarlierDestinations)
+	i := slices.IndexFunc(earlier, func(e backupv1.Destination) bool { return sameLocation(e, to) && e.PodIdentity == p.former.PodIdentity })
 	switch {
-	// Never overwrite an existing Secret: the AWS environment variables may be meant for the cluster, and not for the bucket.
-	case b.Bucket == "", name == "", at.secret(name) != nil:
-		return nil, nil
+	case p.former.Bucket == "" && i < 0, sameLocation(p.former, to):
+	case i >= 0:
+		*d = earlier[i]
+	case !sameServer(p.former, to):
+		if given.Endpoint != "" && !sameServer(given, to) {
+			given = backupv1.Destination{}
+		}
+		copyServerSettings(d, given)
+	}
+	d.Endpoint = to.Endpoint
+	d.Bucket = to.Bucket
+	d.Prefix = to.Prefix
+}
+
+// copyServerSettings copies the optional fields that are valid for only one S3 server.
+func copyServerSettings(to *backupv1.Destination, from backupv1.Destination) {
+	to.Region = from.Region
+	to.UnitEndpoint = from.UnitEndpoint
+	to.PublicEndpoint = from.PublicEndpoint
+	to.UnitNetworks = from.UnitNetworks
+}
+
+// parseBucket parses the value of --bucket.
+func parseBucket(text string) (d backupv1.Destination, _ error) {
+	u, err := url.Parse(text)
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") == "" {
+		return d, terminal.UsageError("write --bucket as https://SERVER/BUCKET, such as https://s3.eu-central-1.amazonaws.com/acme-backups")
+	}
+	d.Endpoint = u.Scheme + "://" + u.Host
+	d.Bucket, d.Prefix, _ = strings.Cut(strings.Trim(u.Path, "/"), "/")
+	return d, nil
+}
+
+// bucketURL returns a destination's location in the form of --bucket.
+func bucketURL(d backupv1.Destination) string {
+	return strings.TrimSuffix(d.Endpoint, "/") + (&url.URL{Path: path.Join("/", d.Bucket, d.Prefix)}).EscapedPath()
+}
+
+func sameServer(a, b backupv1.Destination) bool {
+	return strings.EqualFold(strings.TrimSuffix(a.Endpoint, "/"), strings.TrimSuffix(b.Endpoint, "/"))
+}
+
+func sameLocation(a, b backupv1.Destination) bool {
+	return sameServer(a, b) && path.Join(a.Bucket, a.Prefix) == path.Join(b.Bucket, b.Prefix)
+}
+
+// givenCredential returns a Secret with the credential in the AWS environment variables.
+func givenCredential(name string) (*corev1.Secret, error) {
+	id, key := os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
+	switch {
 	case id == "" || key == "":
-		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+		return nil, errors.New("the bucket needs a credential: set " + credentialVariables)
 	case os.Getenv("AWS_SESSION_TOKEN") != "":
 		return nil, errors.New("AWS_SESSION_TOKEN is set, so the credential would expire: use a long-term access key for the bucket")
 	}
-	return []*corev1.Secret{credentialSecret(name, id, key)}, nil
+	return credentialSecret(name, id, key), nil
 }
 
 func credentialSecret(name, id, key string) *corev1.Secret {
@@ -118,11 +145,15 @@ func nightlyBackups() *steading.TenantBackup {
 	return &steading.TenantBackup{Schedule: "0 3 * * *", KeepDeleted: "30d"}
 }
 
+func describeBucket(d backupv1.Destination) string {
+	return "the bucket " + path.Join(d.Bucket, d.Prefix) + " at " + d.Endpoint
+}
+
 func describeBackups(s backupSettings, store storeValues) string {
-	bucket := "to the bucket " + s.Destination.Bucket + " at " + s.Destination.Endpoint
+	bucket := "to " + describeBucket(s.Destination)
 	switch {
 	case s.on() && store.on():
-		return bucket + "; earlier backups stay in the built-in object store"
+		return bucket + "; the backups in the built-in object store stay readable"
 	case s.on():
 		return bucket
 	case store.on():

@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/doctor"
+	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
 
 // Values of --skip-check.
@@ -30,6 +31,10 @@ type Checks struct {
 	// Resolver and Transport are used for DNS and registry requests. Nil selects Go's defaults.
 	Resolver  *net.Resolver
 	Transport http.RoundTripper
+	// Dial connects to a bucket from this computer. Nil selects Go's default.
+	Dial bundles.Dialer
+	// DialPod connects to a port of a pod. Nil selects port forwarding through the API server.
+	DialPod func(namespace, pod string, port int) (net.Conn, error)
 }
 
 // A problem is the result of a failed check. Its message states the cause and the remedy.

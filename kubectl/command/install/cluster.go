@@ -9,6 +9,7 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
@@ -30,6 +31,11 @@ type cluster struct {
 	nodes    []corev1.Node
 	volumes  []corev1.PersistentVolume
 
+	storageClasses []storagev1.StorageClass
+	// storeClaims and storeDeployments hold the object store's PersistentVolumeClaim and Deployment, if they exist.
+	storeClaims      []corev1.PersistentVolumeClaim
+	storeDeployments []object
+
 	classes  []ingressClass
 	gateways []gateway
 	services []corev1.Service
@@ -46,6 +52,8 @@ type cluster struct {
 	// runtime and backups are the current provider settings, which an operator may have written without the chart.
 	runtime runtimeSettings
 	backups backupSettings
+	// backupConfigs holds provider-backup's ClusterProviderConfig, if it exists.
+	backupConfigs []providerConfig
 	// secrets are the Secrets in Steading's namespace.
 	secrets []corev1.Secret
 	// packageSecrets contains the pull Secret of --registry-config in Crossplane's namespace, if it exists.
@@ -64,6 +72,8 @@ var (
 	secrets        = client.NewRef("", "v1", "secrets")
 	namespaces     = client.NewRef("", "v1", "namespaces")
 	pods           = client.NewRef("", "v1", "pods")
+	deployments    = client.NewRef("apps", "v1", "deployments")
+	volumeClaims   = client.NewRef("", "v1", "persistentvolumeclaims")
 	clusterIssuers = client.NewRef("cert-manager.io", "v1", "clusterissuers")
 	tenants        = client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace}
 	packageSecret  = selected(secrets.Named(names.CrossplaneNamespace, ""), "", "metadata.name="+registrySecret)
@@ -89,13 +99,17 @@ func configsOf(provider string) client.Ref {
 	return client.NewRef(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs")
 }
 
+func defaultConfigOf(provider string) client.Ref {
+	return selected(configsOf(provider), "", "metadata.name="+names.DefaultProviderConfig)
+}
+
 // settingsInto reads the spec of a provider's ClusterProviderConfig, if there is one.
 func settingsInto[T any](c *client.Client, to *T, provider string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		type config struct {
 			Spec T `json:"spec"`
 		}
-		all, err := list[config](ctx, c, selected(configsOf(provider), "", "metadata.name="+names.DefaultProviderConfig))
+		all, err := list[config](ctx, c, defaultConfigOf(provider))
 		if len(all) > 0 {
 			*to = all[0].Spec
 		}
@@ -120,11 +134,15 @@ func readCluster(ctx context.Context, c *client.Client) (*cluster, error) {
 		release(&at.certManager, certManager, certManager),
 		into(c, &at.nodes, client.NewRef("", "v1", "nodes")),
 		into(c, &at.volumes, volumes),
-		into(c, &at.crossplanes, selected(client.NewRef("apps", "v1", "deployments"), "app=crossplane", "")),
+		into(c, &at.crossplanes, selected(deployments, "app=crossplane", "")),
 		into(c, &at.about, selected(client.NewRef("", "v1", "configmaps").Named(names.SystemNamespace, ""), "", "metadata.name="+names.About)),
 		into(c, &at.tenants, tenants),
 		settingsInto(c, &at.runtime, "runtime"),
 		settingsInto(c, &at.backups, "backup"),
+		into(c, &at.backupConfigs, defaultConfigOf("backup")),
+		into(c, &at.storageClasses, client.NewRef(storagev1.GroupName, "v1", "storageclasses")),
+		into(c, &at.storeClaims, selected(volumeClaims.Named(names.SystemNamespace, ""), "", "metadata.name="+names.ObjectStore)),
+		into(c, &at.storeDeployments, selected(deployments.Named(names.SystemNamespace, ""), "", "metadata.name="+names.ObjectStore)),
 		into(c, &at.secrets, secrets.Named(names.SystemNamespace, "")),
 		into(c, &at.packageSecrets, packageSecret),
 		func(ctx context.Context) error { return at.readIssuers(ctx, c) },

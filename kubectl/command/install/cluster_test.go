@@ -1,8 +1,11 @@
 package install
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"maps"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -102,7 +105,7 @@ func (a answers) serve(t *testing.T, line string) *client.Client {
 func (a answers) run(t *testing.T, line string) string {
 	t.Helper()
 	c := a.serve(t, line)
-	install := &Install{Caller: c, Checks: Checks{Resolver: nameServer(t, a[dnsRecord]), Transport: loopbackOnly{}}}
+	install := &Install{Caller: c, Checks: Checks{Resolver: nameServer(t, a[dnsRecord]), Transport: loopbackOnly{}, Dial: dialLoopback}}
 	root, out := &cobra.Command{Version: "v0.5.0", SilenceErrors: true, SilenceUsage: true}, &strings.Builder{}
 	root.AddCommand(install.command(), UninstallCommand(c))
 	root.SetIn(strings.NewReader(""))
@@ -113,6 +116,14 @@ func (a answers) run(t *testing.T, line string) string {
 		out.WriteString("error: " + err.Error())
 	}
 	return out.String()
+}
+
+// dialLoopback connects only to servers on this machine.
+func dialLoopback(ctx context.Context, network, address string) (net.Conn, error) {
+	if !strings.HasPrefix(address, "127.0.0.1:") {
+		return nil, errors.New("no route to " + address)
+	}
+	return new(net.Dialer).DialContext(ctx, network, address)
 }
 
 // want checks that the output of a command line contains each phrase, or does not contain it if the phrase starts with "!". Consecutive

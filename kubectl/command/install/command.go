@@ -110,7 +110,7 @@ func (o *Install) platformFlags(f *pflag.FlagSet) {
 		o.Backups.ObjectStore = &enabled
 		return err
 	})
-	f.StringVar(&o.Backups.KeysFile, "backup-keys", "", "`FILE` with the Secret of earlier backup keys, as uninstall writes it")
+	f.StringVar(&o.Backups.KeysFile, "backup-keys", "", "`FILE` with the Secret of earlier backup keys, as install and uninstall save it")
 	f.StringSliceVar(&o.AllowedImages, "allow-images", nil, "Registries or paths that environments' images may come from (default: the major public registries)")
 	f.StringArrayVarP(&o.ValueFiles, "values", "f", nil, "File with additional Helm values for Steading's chart")
 }
@@ -126,11 +126,12 @@ func (o *Install) sourceFlags(f *pflag.FlagSet) {
 }
 
 // UninstallCommand returns the uninstall command.
-func UninstallCommand(c *client.Client) *cobra.Command {
-	o := &Uninstall{Caller: c}
+func UninstallCommand(c *client.Client) *cobra.Command { return (&Uninstall{Caller: c}).command() }
+
+func (o *Uninstall) command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "uninstall",
-		Short: "Remove the platform, once it has no environments. Backups stay in their bucket",
+		Short: "Remove the platform, once it has no environments. Backups are kept",
 		Example: `  # See what would be removed
   kubectl steading uninstall --dry-run
 
@@ -140,7 +141,7 @@ func UninstallCommand(c *client.Client) *cobra.Command {
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			o.Helm.Env, err = helmVariables(cmd.Flags(), c)
+			o.Helm.Env, err = helmVariables(cmd.Flags(), o.Caller)
 			if err != nil {
 				return err
 			}

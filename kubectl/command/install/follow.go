@@ -87,7 +87,7 @@ func (f follower) newLines(ctx context.Context, namespaces []string, shown map[s
 // pendingVolumes returns a line for each PersistentVolumeClaim whose provisioner fails or does not respond. The cause is available only in
 // events.
 func (f follower) pendingVolumes(ctx context.Context, namespace string) (lines []string) {
-	claims, _ := list[corev1.PersistentVolumeClaim](ctx, f.Caller, client.NewRef("", "v1", "persistentvolumeclaims").Named(namespace, ""))
+	claims, _ := list[corev1.PersistentVolumeClaim](ctx, f.Caller, volumeClaims.Named(namespace, ""))
 	for _, claim := range claims {
 		if claim.Status.Phase != corev1.ClaimPending {
 			continue
@@ -109,7 +109,7 @@ var logTime = regexp.MustCompile(`(?m)^[0-9/]{10} [0-9:]{8} `)
 func isSetup(pod corev1.Pod) bool { return pod.Labels["app.kubernetes.io/name"] == setup }
 
 func (f follower) podLines(ctx context.Context, pod corev1.Pod) []string {
-	if why := stuck(pod); why != "" {
+	if why := stuck(pod); why != "" && !f.isOutdated(ctx, pod.Namespace, why) {
 		return []string{fmt.Sprintf("pod %s cannot start: %s", pod.Name, why)}
 	}
 	api, err := f.Caller.REST()
@@ -121,6 +121,19 @@ func (f follower) podLines(ctx context.Context, pod corev1.Pod) []string {
 		return nil
 	}
 	return strings.FieldsFunc(logTime.ReplaceAllString(string(log), ""), func(r rune) bool { return r == '\n' })
+}
+
+// missingSecret matches the kubelet's message about a container whose Secret does not exist.
+var missingSecret = regexp.MustCompile(`^secret "([^"]+)" not found$`)
+
+// isOutdated reports whether a pod waits for a Secret that exists by now. The kubelet keeps that message until its next attempt.
+func (f follower) isOutdated(ctx context.Context, namespace, why string) bool {
+	match := missingSecret.FindStringSubmatch(why)
+	if match == nil {
+		return false
+	}
+	_, err := client.Get[object](ctx, f.Caller, secrets.Named(namespace, match[1]))
+	return err == nil
 }
 
 // stuck returns the reason why a pod cannot start, or "".

@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	corev1 "k8s.io/api/core/v1"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/trace"
@@ -56,9 +58,48 @@ type plan struct {
 	values *values
 	// releases lists the releases in order of installation. Steading's release is last.
 	releases []helm.Release
+
+	// given holds the values in the files of --values.
+	given *values
+	// needsDefaults is true unless the values come from a Helm release, or from the file that uninstall saved.
+	needsDefaults bool
+	// saved holds the Secrets in the file of --backup-keys.
+	saved savedSecrets
+	// former is the bucket that has received backups so far. It is zero if there is none.
+	former  backupv1.Destination
+	keys    keyPlan
+	kits    kitPlan
+	buckets bucketPlan
+	// notes are additional rows for the plan's table.
+	notes terminal.Rows
 }
 
-func (p *plan) steading() helm.Release { return p.releases[len(p.releases)-1] }
+func (p *plan) steading() *helm.Release { return &p.releases[len(p.releases)-1] }
+
+// edit changes the values of Steading's release.
+func (p *plan) edit(change func(*values) error) (err error) {
+	p.steading().Values, p.values, err = edit(p.steading().Values, change)
+	return err
+}
+
+func (p *plan) warn(subject, text string) { p.notes.Add(trace.Waiting.Mark()+" "+subject, text) }
+
+// isNewInstallation reports whether the run sets up a platform that has no predecessor, or resumes doing so. An upgrade, a recovery and a
+// reinstallation over kept data are not new installations. The result is valid once the bucket has been tried.
+func (p *plan) isNewInstallation() bool {
+	at := p.at
+	// A first run that was interrupted right after Helm has not created the keys that its settings name.
+	resumes := at.backups.KeysSecretRef.Name != "" && at.secret(at.backups.KeysSecretRef.Name) == nil && len(at.tenants) == 0
+	if at.steading.Exists() {
+		return (!at.hasPlatform() || resumes) && !p.hasEarlierData()
+	}
+	return p.needsDefaults && !p.hasEarlierData()
+}
+
+// hasEarlierData reports whether there are keys, backups or recovery kits from before this run.
+func (p *plan) hasEarlierData() bool {
+	return p.saved.keys != nil || p.at.keptVolume() != nil || !p.buckets.contents.Empty()
+}
 
 // Run shows the steps that are needed to install or upgrade the platform, prompts for confirmation, and runs them.
 func (o *Install) Run(ctx context.Context) error {
@@ -83,7 +124,11 @@ func (o *Install) Run(ctx context.Context) error {
 	}
 	if len(steps) == 0 {
 		terminal.Say(o.Out, "The platform is already installed with these settings. Nothing was changed.")
-		return nil
+		if p.keys.unsaved && !o.DryRun {
+			err = o.saveKeysAgain(ctx, p)
+		}
+		o.printBackupAdvice(p)
+		return err
 	}
 	if err := o.check(ctx, p); err != nil {
 		return err
@@ -96,10 +141,12 @@ func (o *Install) Run(ctx context.Context) error {
 		return err
 	}
 	if err := o.progress.run(ctx, steps); err != nil {
+		o.printKeyAdvice(p)
 		return err
 	}
 	if p.steading().NeedsApply() && p.at.hasPlatform() {
 		if err := o.awaitQuotas(ctx, p.at.tenants); err != nil {
+			o.printKeyAdvice(p)
 			return err
 		}
 	}
@@ -121,35 +168,74 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	if at.steading.Uninstalling() {
 		return nil, errors.New("the platform is being uninstalled: to finish, run kubectl steading uninstall")
 	}
-	p, ours := &plan{at: at}, helm.Release{Last: at.steading}
-	ours.Values, err = mergeFiles(at.steading.Values, o.ValueFiles...)
+	p, err := o.startPlan(at)
 	if err != nil {
 		return nil, err
 	}
-	ours.Values, p.values, err = edit(ours.Values, func(v *values) error { return o.choose(v, at) })
+	if err := p.edit(func(v *values) error { return o.choose(v, p) }); err != nil {
+		return nil, err
+	}
+	p.steading().Chart, err = o.Source.chart(ctx, o.Helm, p.values, at.steading)
 	if err != nil {
 		return nil, err
 	}
-	ours.Chart, err = o.Source.chart(ctx, o.Helm, p.values, at.steading)
+	if err := p.edit(func(v *values) error { return o.chooseStore(ctx, v, p) }); err != nil {
+		return nil, err
+	}
+	prerequisites, err := o.Source.prerequisites(ctx, o.Helm, p.values, at)
 	if err != nil {
 		return nil, err
 	}
-	ours.Values, p.values, err = edit(ours.Values, func(v *values) error {
-		err := o.chooseStore(ctx, v, at, ours.Chart.Version)
-		o.limitGrowth(v, at, ours.Chart.Version)
-		return err
+	p.releases = append(prerequisites, p.releases...)
+	if err := o.planKeys(p); err != nil {
+		return nil, err
+	}
+	if err := o.planBuckets(ctx, p); err != nil {
+		return nil, err
+	}
+	o.planStore(p)
+	o.planKits(p)
+	return p, p.edit(func(v *values) error {
+		p.limitGrowth(v)
+		return nil
 	})
+}
+
+// startPlan returns a plan with the platform's current values, overridden by the files of --values.
+func (o *Install) startPlan(at *cluster) (*plan, error) {
+	p := &plan{at: at, needsDefaults: !at.steading.Exists() && !slices.ContainsFunc(o.ValueFiles, savedByUninstall)}
+	files, err := readValueFiles(o.ValueFiles)
 	if err != nil {
 		return nil, err
 	}
-	p.releases, err = o.Source.prerequisites(ctx, o.Helm, p.values, at)
-	p.releases = append(p.releases, ours)
+	ours := helm.Release{Last: at.steading}
+	ours.Last.Values, err = at.currentValues()
+	if err != nil {
+		return nil, err
+	}
+	ours.Values, err = mergeValues(ours.Last.Values, files)
+	if err != nil {
+		return nil, err
+	}
+	p.releases = []helm.Release{ours}
+	if last := at.steading; last.Failed() && last.DeployedValues != nil && !jsonpatch.Equal(last.Values, last.DeployedValues) {
+		p.notes.Add("Values", "the last Helm operation failed, so this plan starts from the last values that were applied successfully")
+	}
+	given, err := mergeValues([]byte("{}"), files)
+	if err != nil {
+		return nil, err
+	}
+	_, p.given, err = edit(given, func(*values) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	p.saved, err = readSavedSecrets(o.Backups.KeysFile)
 	return p, err
 }
 
 // choose applies the options to the values. For an existing platform, it changes only the settings that an option requests.
-func (o *Install) choose(v *values, at *cluster) error {
-	s, first := &v.Settings.Runtime, !at.steading.Exists()
+func (o *Install) choose(v *values, p *plan) error {
+	s, at, first := &v.Settings.Runtime, p.at, p.needsDefaults
 	if len(o.AllowedImages) > 0 {
 		s.AllowedImages = o.AllowedImages
 	}
@@ -183,7 +269,7 @@ func (o *Install) choose(v *values, at *cluster) error {
 	if asked && storeFollows {
 		placeStore(v)
 	}
-	return errors.Join(o.SignIn.choose(v, at, !hadLogin, o.Team.namesGroups()), o.Backups.choose(&v.Settings.Backup, at))
+	return errors.Join(o.SignIn.choose(v, at, !hadLogin, o.Team.namesGroups()), o.Backups.choose(&v.Settings.Backup, p))
 }
 
 // examine runs the doctor checks for the prerequisites that install does not provide. It returns the warnings.
@@ -218,19 +304,27 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 			steps = append(steps, o.releaseStep(r))
 		}
 	}
-	steps = slices.Concat(steps, o.reuseVolumeSteps(p), o.steadingSteps(p))
 	wanted, err := o.secrets(p)
 	if err != nil {
 		return nil, err
 	}
+	backupSecrets, release := slices.Concat(o.keySteps(p), o.credentialSteps(p)), slices.Concat(o.storeVolumeSteps(p), o.steadingSteps(p))
+	if len(p.at.about) > 0 { // The namespace exists, so create the Secrets before the settings that name them.
+		steps = slices.Concat(steps, backupSecrets, release)
+	} else {
+		steps = slices.Concat(steps, release, backupSecrets)
+	}
 	tenants, err := o.tenantSteps(p.values, p.at)
-	steps = slices.Concat(steps, o.secretSteps(wanted, p.at), tenants)
+	steps = slices.Concat(steps, o.leftoverSteps(p), o.secretSteps(wanted, p.at), tenants, o.kitSteps(p))
 	test := !o.SkipSmokeTest && (p.steading().NeedsApply() || p.at.steading.Secret.Annotations[annotationTested] == "")
-	if p.values.ObjectStore.on() && (test || p.steading().NeedsApply() || p.at.secret(names.ObjectStore) == nil) {
+	if p.values.ObjectStore.on() && (test || p.steading().NeedsApply() || p.at.secret(names.ObjectStore) == nil || p.at.keptVolume() != nil) {
 		steps = append(steps, step{"Wait for the object store", o.awaitStore})
 	}
 	if test {
 		steps = append(steps, smokeTest{Caller: o.Caller, progress: o.progress, plan: p}.step())
+	}
+	if p.keys.unsaved && len(steps) > 0 {
+		steps = slices.Insert(steps, 0, step{"Save the backup keys to " + p.keys.file, func(ctx context.Context) error { return o.saveKeysAgain(ctx, p) }})
 	}
 	return steps, err
 }
@@ -240,21 +334,26 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 func (o *Install) steadingSteps(p *plan) []step {
 	steps := o.secretSteps(o.Source.pullSecrets(names.CrossplaneNamespace), p.at)
 	if p.steading().NeedsApply() && o.Source.credential != nil && p.at.secret(registrySecret) == nil {
-		return append(steps, o.withLoginPullSecret(o.releaseStep(p.steading())))
+		return append(steps, o.withLoginPullSecret(o.releaseStep(*p.steading())))
 	}
 	steps = append(steps, o.secretSteps(o.Source.pullSecrets(names.SystemNamespace), p.at)...)
 	if p.steading().NeedsApply() {
-		steps = append(steps, o.releaseStep(p.steading()))
+		steps = append(steps, o.releaseStep(*p.steading()))
 	}
 	return steps
 }
 
 func (o *Install) secrets(p *plan) ([]*corev1.Secret, error) {
-	login, err1 := o.SignIn.secrets(p.values.Login, p.at)
-	bucket, err2 := o.Backups.secrets(p.values.Settings.Backup, p.at)
-	builds, _, err3 := o.Team.secrets(p.at)
-	keys, err4 := o.Backups.keys(p.values, p.at)
-	return slices.Concat(login, keys, bucket, storeSecrets(p.values, p.at), builds), errors.Join(err1, err2, err3, err4)
+	login, err1 := o.SignIn.secrets(p.values.Login, p)
+	builds, _, err2 := o.Team.secrets(p.at)
+	wanted := slices.Concat(login, storeSecrets(p.values, p.at), builds)
+	for _, s := range p.saved.others {
+		isWanted := slices.ContainsFunc(wanted, func(w *corev1.Secret) bool { return w.Name == s.Name })
+		if c := p.buckets.credential; !isWanted && p.at.secret(s.Name) == nil && (c == nil || c.Name != s.Name) {
+			wanted = append(wanted, s)
+		}
+	}
+	return wanted, errors.Join(err1, err2)
 }
 
 func (o *Install) facts(p *plan) (rows terminal.Rows) {
@@ -276,14 +375,11 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
 		rows.Add("Images", "from "+strings.Join(images, ", ")+"; change this list with --allow-images")
 	}
-	if !s.Backup.on() { // Show the live settings, which may have been set without the chart.
-		s.Backup = p.at.backups
-	}
-	rows.Add("Backups", describeBackups(s.Backup, v.ObjectStore))
+	rows.Add("Backups", describeBackups(p.buckets.settings, v.ObjectStore))
 	if o.Team.Name != "" {
 		rows.Add("Builds", o.Team.describeBuilds(p.at))
 	}
-	return rows
+	return append(rows, p.notes...)
 }
 
 // print writes the values or the Tenant that Helm, Argo CD or kubectl need to produce the same platform.
@@ -309,13 +405,18 @@ func (o *Install) print(p *plan) error {
 
 func (o *Install) printNextSteps(p *plan) {
 	login, tenant := p.values.Login, o.Team.Name
-	terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
-	if o.Backups.generatesKeys(p.values, p.at) {
-		terminal.Say(o.Out, "Backups cannot be restored without the encryption keys. Keep a copy of the keys outside the cluster:")
-		terminal.Sayf(o.Out, "  kubectl get secret %s -n %s -o yaml >backup-keys.yaml", keysSecret(p.values, p.at), names.SystemNamespace)
+	if p.buckets.failure == nil {
+		terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
+	} else {
+		terminal.Sayf(o.Out, "Steading v%s is installed.", p.steading().Chart.Version)
 	}
+	o.printBackupAdvice(p)
 	switch {
 	case tenant == "" && len(p.at.tenants) > 0:
+	case len(p.at.tenants) == 0 && p.saved.keys == nil && p.buckets.contents.Kits > 0:
+		terminal.Say(o.Out, "The bucket has recovery kits of an earlier platform. To recover that platform, see docs/operate/recovery.md")
+	case tenant == "" && (p.hasEarlierData() || !p.needsDefaults && !p.at.steading.Exists()):
+		terminal.Say(o.Out, "Next, restore the tenants of the earlier installation, with the commands that uninstall printed or as in docs/operate/recovery.md")
 	case tenant == "":
 		terminal.Say(o.Out, "Next, create a tenant for a team:")
 		terminal.Say(o.Out, "  kubectl steading install --tenant NAME")

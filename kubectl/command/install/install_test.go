@@ -140,7 +140,7 @@ func TestSecondRunCompletesTheRemainingSteps(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "id")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "key")
 	t.Setenv("AWS_SESSION_TOKEN", "")
-	const bucket = "install --dry-run --bucket https://s3.example.com/b"
+	const bucket = "install --dry-run --bucket https://s3.example.com/backups"
 	at, values := installed(t), k3s.values(t, first)
 	with := func(r revision) answers { return at.with(answers{ourRelease: r.list(t)}) }
 
@@ -157,7 +157,7 @@ func TestSecondRunCompletesTheRemainingSteps(t *testing.T) {
 	byHand := at.with(answers{backupConfigs: "items: [{spec: {keysSecretRef: {name: theirs}, destination: {bucket: old}}}]", secretList: "items: [{metadata: {name: theirs}}]"})
 	byHand.want(t, "install", "to the bucket old", "Nothing was changed")
 	byHand.want(t, bucket, "!Secret backup-keys", "!Secret theirs")
-	at.want(t, "install --bucket https://s3.example.com/b --print values", "zone: dev.example.com", "bucket: b")
+	at.want(t, "install --bucket https://s3.example.com/backups --print values", "zone: dev.example.com", "bucket: backups")
 	at.want(t, "install --dry-run --tenant acme --member ada", "1. Give the tenant acme", "!2.")
 	at.want(t, "install --port 99999 --dry-run", "from 1 to 65535")
 	at.want(t, "install --zone other.example.com --print values", "url: https://login.other.example.com")
@@ -223,7 +223,7 @@ func TestConflictsAreReportedBeforeAnyChange(t *testing.T) {
 		{nil, "--issuer https://id.example.com", "https://login.dev.example.com/callback"},
 		{nil, "--issuer https://id.example.com --client-id c", "needs --client-secret-file"},
 		{nil, "--bucket s3://b", "https://SERVER/BUCKET"},
-		{nil, "--bucket https://s3.example.com/b", "set AWS_ACCESS_KEY_ID"},
+		{nil, "--bucket https://s3.example.com/backups", "set AWS_ACCESS_KEY_ID"},
 		{nil, "--builds ghcr.io/acme --push-config " + file(t, `{"auths": {"ghcr.io": {}}, "credsStore": "desktop"}`), "has no credential"},
 		{nil, "-f " + file(t, "- a"), "has no values"},
 	} {
@@ -240,7 +240,7 @@ func TestUninstallPlansOnlySteadingsObjects(t *testing.T) {
 		secretList:                             "items: [{metadata: {name: keys}}]",
 	})
 	k3s.want(t, "uninstall", "not installed")
-	at.want(t, line, "1. Write the backup encryption keys to keys-", "2. Delete the tenants acme", "Uninstall cert-manager", "Uninstall Crossplane")
+	at.want(t, line, "1. Save what the next installation needs to steading-values-", ".yaml, keys-", "2. Delete the tenants acme", "Uninstall cert-manager", "Uninstall Crossplane")
 	at.with(answers{providers: "items: [{spec: {package: 'r.io/others/provider-backup:v1'}}]"}).want(t, line, "!Uninstall Crossplane")
 	at.with(answers{itsCrossplane: revision{version: "2.4.0"}.list(t)}).want(t, line, "!Uninstall Crossplane")
 	at.with(answers{"/apis/cert-manager.io/v1/certificates": "items: [{metadata: {namespace: shop}}]"}).want(t, line, "!Uninstall cert-manager")

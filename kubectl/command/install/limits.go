@@ -10,14 +10,13 @@ const (
 
 // limitGrowth gives a new installation the defaults that bound its data, unless the values already set them. Any other platform does not
 // get these defaults, because they would refuse backups or delete events that it has accepted or kept so far.
-func (o *Install) limitGrowth(v *values, at *cluster, version string) {
-	store, supported := &v.ObjectStore, !older(version, firstChartWithEnforceSize)
+func (p *plan) limitGrowth(v *values) {
+	store, supported := &v.ObjectStore, !older(p.steading().Chart.Version, firstChartWithEnforceSize)
 	if !supported {
 		store.EnforceSize = nil // The chart's schema would reject the value.
 		return
 	}
-	continues := at.steading.Exists() || at.hasPlatform() || at.storeVolume() != nil || o.Backups.KeysFile != ""
-	if continues {
+	if !p.isNewInstallation() {
 		return
 	}
 	if v.Settings.Runtime.KeepUsageEvents == "" {

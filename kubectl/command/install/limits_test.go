@@ -22,7 +22,7 @@ func TestPlatformWithEarlierDataGetsNoLimits(t *testing.T) {
 	}{
 		"Upgrade":    {installedWithStore(t, withStore), ""},
 		"KeptVolume": {storeVolumeIn("Released", "Retain"), ""},
-		"SavedKeys":  {nil, " --backup-keys " + file(t, "kind: Secret")},
+		"SavedKeys":  {nil, " --backup-keys " + keysFile(t)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k3s.with(tc.cluster).want(t, withLimits+" --print values"+tc.flags, "enabled: true", "!enforceSize", "!minFreePercent", "!keepUsageEvents")

@@ -94,9 +94,7 @@ func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 			Name: name, Image: image, Args: []string{probe.Command, port},
 			Env:                      []corev1.EnvVar{{Name: probe.AddressVariable, Value: address}},
 			TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
-			SecurityContext: &corev1.SecurityContext{
-				AllowPrivilegeEscalation: new(false), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-			},
+			SecurityContext:          restrictedContainer(),
 		}}
 	}
 	return &corev1.Pod{
@@ -105,9 +103,18 @@ func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 			InitContainers: connect(toOpen, "$(KUBERNETES_SERVICE_HOST)", "$(KUBERNETES_SERVICE_PORT)"),
 			Containers:     connect(toClosed, target.Status.PodIP, strconv.Itoa(closedPort)),
 			RestartPolicy:  corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false), ImagePullSecrets: target.Spec.ImagePullSecrets,
-			SecurityContext: &corev1.PodSecurityContext{RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}},
+			SecurityContext: restrictedPod(),
 		},
 	}
+}
+
+// restrictedPod and restrictedContainer return the security contexts that the Pod Security level "restricted" requires.
+func restrictedPod() *corev1.PodSecurityContext {
+	return &corev1.PodSecurityContext{RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}}
+}
+
+func restrictedContainer() *corev1.SecurityContext {
+	return &corev1.SecurityContext{AllowPrivilegeEscalation: new(false), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}}}
 }
 
 // evaluateProbe returns nil if the probe connected to the API server, but could not connect to the target.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -17,8 +16,6 @@ import (
 
 // firstChartWithStore is the lowest version of Steading's chart that accepts the value objectStore.
 const firstChartWithStore = "0.8.0-0"
-
-var volumes = client.NewRef("", "v1", "persistentvolumes")
 
 // storeValues are the chart values of the built-in object store.
 type storeValues struct {
@@ -36,13 +33,16 @@ type storeValues struct {
 func (s storeValues) on() bool { return s.Enabled != nil && *s.Enabled }
 
 // chooseStore enables or disables the object store in the values for the given chart version. Only a new platform gets it by default.
-func (o *Install) chooseStore(ctx context.Context, v *values, at *cluster, version string) error {
+func (o *Install) chooseStore(ctx context.Context, v *values, p *plan) error {
+	at, version := p.at, p.steading().Chart.Version
 	s, asked, supported := &v.ObjectStore, o.Backups.ObjectStore, !older(version, firstChartWithStore)
 	wasOn := s.on()
 	switch {
 	case asked != nil && *asked != wasOn:
 		s.Enabled = asked
-	case asked != nil, s.Enabled != nil, !supported, at.steading.Exists(), v.Settings.Backup.on(), at.backups.on():
+	case asked == nil && !wasOn && p.given.ObjectStore.Enabled == nil && at.steading.Failed() && at.backups.ObjectStore != nil:
+		s.Enabled = new(true) // The failed run has started the store, which may have received backups since.
+	case asked != nil, s.Enabled != nil, !supported, !p.needsDefaults, v.Settings.Backup.on(), at.backups.on():
 	case s.StorageClassName != "" || doctor.ProvisionsVolumes(ctx, o.Caller):
 		s.Enabled = new(true)
 	}
@@ -54,17 +54,13 @@ func (o *Install) chooseStore(ctx context.Context, v *values, at *cluster, versi
 	case !supported:
 		return errors.New("version " + version + " has no object store: pass --bucket, and a --values file with \"objectStore: null\"")
 	}
-	if s.URL == "" && (!wasOn || !at.steading.Exists()) {
+	if s.URL == "" && (!wasOn || p.needsDefaults) {
 		placeStore(v)
 	}
 	if keys := keysSecret(v, at); keys != defaultKeysSecret { // The chart's default would replace the name in the live settings.
 		v.Settings.Backup.KeysSecretRef.Name = keys
 	}
-	if kept := at.keptVolume(); kept != nil { // A claim for more than the volume's capacity would get a new, empty volume.
-		s.Size = kept.Spec.Capacity.Storage().String()
-		s.StorageClassName = kept.Spec.StorageClassName
-	}
-	return nil
+	return p.fitStoreClaim(s)
 }
 
 // storeURL returns the default public URL of the object store, or "" without a zone.
@@ -103,57 +99,10 @@ func (o *Install) awaitStore(ctx context.Context) error {
 	stop := follower{Caller: o.Caller, progress: o.progress}.follow(ctx, names.SystemNamespace)
 	defer stop()
 	return o.progress.await(ctx, "the object store", func(ctx context.Context) error {
-		d, err := client.Get[appsv1.Deployment](ctx, o.Caller, client.NewRef("apps", "v1", "deployments").Named(names.SystemNamespace, names.ObjectStore))
+		d, err := client.Get[appsv1.Deployment](ctx, o.Caller, deployments.Named(names.SystemNamespace, names.ObjectStore))
 		if err == nil && (d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas == 0 || d.Status.ReadyReplicas == 0) {
 			return errors.New("its pod is not ready")
 		}
 		return err
 	})
-}
-
-// storeVolume returns the newest PersistentVolume that the object store uses or has used, or nil.
-func (at *cluster) storeVolume() *corev1.PersistentVolume {
-	own := slices.DeleteFunc(slices.Clone(at.volumes), func(v corev1.PersistentVolume) bool {
-		claim := v.Spec.ClaimRef
-		discarded := v.Status.Phase != corev1.VolumeBound && v.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimRetain
-		return claim == nil || claim.Namespace != names.SystemNamespace || claim.Name != names.ObjectStore || discarded
-	})
-	if len(own) == 0 {
-		return nil
-	}
-	return new(slices.MaxFunc(own, func(a, b corev1.PersistentVolume) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }))
-}
-
-// keptVolume returns the object store's volume from an earlier installation, or nil.
-func (at *cluster) keptVolume() *corev1.PersistentVolume {
-	if v := at.storeVolume(); v != nil && v.Status.Phase != corev1.VolumeBound {
-		return v
-	}
-	return nil
-}
-
-// keepVolumeSteps returns the step that lets the object store's volume outlive its namespace.
-func (o *Uninstall) keepVolumeSteps(at *cluster) []step {
-	v := at.storeVolume()
-	if v == nil || v.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain {
-		return nil
-	}
-	return []step{{"Keep the object store's volume " + v.Name, func(ctx context.Context) error {
-		return o.Caller.Patch(ctx, volumes.Named("", v.Name), map[string]any{"spec": map[string]any{"persistentVolumeReclaimPolicy": corev1.PersistentVolumeReclaimRetain}})
-	}}}
-}
-
-// reuseVolumeSteps returns the step that reserves a kept volume for the object store's new PersistentVolumeClaim, which has the same name.
-func (o *Install) reuseVolumeSteps(p *plan) []step {
-	v := p.at.keptVolume()
-	if v == nil || !p.values.ObjectStore.on() {
-		return nil
-	}
-	what := "Reuse the volume " + v.Name + ", which has the backups of an earlier installation"
-	if o.Backups.KeysFile == "" {
-		what += ". To restore them, pass the keys that uninstall saved with --backup-keys FILE"
-	}
-	return []step{{what, func(ctx context.Context) error {
-		return o.Caller.Patch(ctx, volumes.Named("", v.Name), map[string]any{"spec": map[string]any{"claimRef": map[string]any{"uid": nil, "resourceVersion": nil}}})
-	}}}
 }

@@ -3,6 +3,7 @@ package install
 import (
 	"testing"
 
+	"helm.sh/helm/v3/pkg/release"
 	"sigs.k8s.io/yaml"
 
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
@@ -11,6 +12,9 @@ import (
 const (
 	withStore  = first + " --version 0.8.0"
 	volumeList = "/api/v1/persistentvolumes"
+
+	storeClaimList      = "/api/v1/namespaces/steading-system/persistentvolumeclaims"
+	storeDeploymentList = "/apis/apps/v1/namespaces/steading-system/deployments"
 )
 
 // installedWithStore returns the responses of the fake cluster after a command line has installed the object store.
@@ -20,7 +24,25 @@ func installedWithStore(t *testing.T, line string) answers {
 		ourRelease:    revision{version: "0.8.0", values: k3s.values(t, line), tested: true}.list(t),
 		backupConfigs: "items: [{spec: {keysSecretRef: {name: backup-keys}, objectStore: {bucket: backups}}}]",
 		secretList:    "items: [{metadata: {name: backup-keys}}, {metadata: {name: steading-store}}]",
+
+		storeClaimList:      storeClaim(""),
+		storeDeploymentList: "items: [{}]",
 	})
+}
+
+// storeClaim returns a list with the object store's claim, which has the given metadata.
+func storeClaim(metadata string) string {
+	return "items: [{metadata: {" + metadata + "}, spec: {storageClassName: local-path, resources: {requests: {storage: 50Gi}}}}]"
+}
+
+// keysFile returns a file with new backup keys, as v0.8.0 saved them.
+func keysFile(t *testing.T) string {
+	t.Helper()
+	keys, err := bundles.NewKeys()
+	must(t, err)
+	saved, err := yaml.Marshal(newSecret("keys", keys))
+	must(t, err)
+	return file(t, string(saved))
 }
 
 func storeVolumeIn(phase, policy string) answers {
@@ -44,7 +66,7 @@ func TestObjectStoreStaysOff(t *testing.T) {
 	}{
 		"Declined":             {nil, "--object-store=false"},
 		"DeclinedInValues":     {nil, "-f " + file(t, "objectStore: {enabled: false}")},
-		"Bucket":               {nil, "--bucket https://s3.example.com/b"},
+		"Bucket":               {nil, "--bucket https://s3.example.com/backups"},
 		"DestinationInValues":  {nil, "-f " + file(t, "settings: {backup: {destination: {bucket: b}}}")},
 		"DestinationInCluster": {answers{backupConfigs: "items: [{spec: {destination: {bucket: b}}}]"}, ""},
 		"NoDefaultClass":       {answers{storageList: "items: [{metadata: {name: other}}]"}, ""},
@@ -62,9 +84,9 @@ func TestLaterFlagsChangeTheObjectStore(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "id")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "key")
 	t.Setenv("AWS_SESSION_TOKEN", "")
-	const bucket = " --bucket https://s3.example.com/b"
+	const bucket = " --bucket https://s3.example.com/backups"
 	at := installedWithStore(t, withStore)
-	at.want(t, "install --dry-run"+bucket, "earlier backups stay in the built-in object store", "Create the Secret backup-bucket", "!backup-keys")
+	at.want(t, "install --dry-run"+bucket, "the backups in the built-in object store stay readable", "Create the Secret backup-bucket", "!backup-keys")
 	at.want(t, "install --print values --zone other.example.com", "url: https://store.other.example.com")
 	at.want(t, "install --print values --https wildcard", "!clusterIssuer")
 	at.want(t, "install --object-store=false", "error: ", "pass --bucket")
@@ -75,16 +97,38 @@ func TestLaterFlagsChangeTheObjectStore(t *testing.T) {
 }
 
 func TestStoreVolumeOutlivesTheInstallation(t *testing.T) {
-	installedWithStore(t, withStore).with(storeVolumeIn("Bound", "Delete")).want(t, "uninstall --dry-run", "1. Keep the object store's volume pv-1 2. Uninstall the chart")
+	installedWithStore(t, withStore).with(storeVolumeIn("Bound", "Delete")).want(t, "uninstall --dry-run", "stay in the object store's volume pv-1", "!their bucket",
+		"2. Keep the object store's volume pv-1 3. Uninstall the chart")
 
-	keys, err := bundles.NewKeys()
-	must(t, err)
-	saved, err := yaml.Marshal(newSecret("keys", keys))
-	must(t, err)
 	kept := k3s.with(storeVolumeIn("Released", "Retain"))
-	kept.want(t, withStore+" --dry-run", "Reuse the volume pv-1", "--backup-keys FILE 4. Install steading")
+	kept.want(t, withStore+" --dry-run", "Reuse the volume pv-1", "new keys cannot open the backups in the volume pv-1")
+	kept.want(t, withStore+" --dry-run --object-store=false", "the backups in its volume pv-1 are kept", "pass --object-store", "!Reuse")
 	kept.want(t, withStore+" --print values", "size: 5Gi storageClassName: slow")
-	kept.want(t, withStore+" --dry-run --backup-keys "+file(t, string(saved)), "Create the Secret backup-keys", "!--backup-keys", "!error")
+	kept.want(t, withStore+" --dry-run --backup-keys "+keysFile(t), "Create the Secret backup-keys", "!--backup-keys", "!error")
 	kept.want(t, withStore+" --dry-run --backup-keys "+file(t, "AGE-SECRET-KEY-1"), "does not contain a Secret", "!AGE-SECRET")
 	k3s.with(storeVolumeIn("Released", "Delete")).want(t, withStore+" --dry-run", "!Reuse")
+}
+
+func TestStoreSizeFollowsTheLiveClaim(t *testing.T) {
+	at := installedWithStore(t, withStore)
+	expanding := answers{storageList: "items: [{metadata: {name: local-path}, allowVolumeExpansion: true}]"}
+	size := func(s string) string { return "install --print values -f " + file(t, "objectStore: {size: "+s+"}") }
+	at.want(t, size("500Gi"), "error: the StorageClass local-path cannot expand", "nothing was changed")
+	at.with(expanding).want(t, size("500Gi"), "size: 500Gi")
+	at.want(t, size("5Gi"), "size: 50Gi")
+	at.want(t, "install -f "+file(t, "objectStore: {storageClassName: fast}"), "error: ", "cannot be changed")
+
+	larger := k3s.values(t, withStore+" -f "+file(t, "objectStore: {size: 500Gi}"))
+	at.with(answers{ourRelease: revision{version: "0.8.0", values: larger, status: release.StatusFailed}.list(t)}).want(t, "install --print values", "size: 50Gi")
+}
+
+func TestDeletedStoreClaimIsCreatedAgain(t *testing.T) {
+	const apply = "Apply steading 0.8.0 again"
+	at := installedWithStore(t, withStore)
+	deleted := at.with(answers{storeClaimList: "items: []"})
+	deleted.want(t, "install --dry-run", "the backups in it are lost", apply)
+	deleted.with(storeVolumeIn("Released", "Retain")).want(t, "install --dry-run", "1. Reuse the volume pv-1", apply, "!--backup-keys", "!lost")
+	at.with(storeVolumeIn("Bound", "Delete"), answers{storeClaimList: storeClaim("deletionTimestamp: '2027-01-01T00:00:00Z'")}).
+		want(t, "install --dry-run", "1. Keep the object store's volume pv-1 2. Restart the object store", "3. Reuse the volume pv-1", apply)
+	at.with(answers{storeDeploymentList: "items: []"}).want(t, "install --dry-run", apply, "!lost")
 }

@@ -173,9 +173,9 @@ func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 }
 
 // secrets returns the Secret with the OIDC client secret, if the flags provide one.
-func (s SignIn) secrets(login loginValues, at *cluster) ([]*corev1.Secret, error) {
+func (s SignIn) secrets(login loginValues, p *plan) ([]*corev1.Secret, error) {
 	if s.ClientSecretFile == "" {
-		if s.Issuer != "" && at.secret(login.ClientSecretName) == nil {
+		if s.Issuer != "" && p.storedSecret(login.ClientSecretName) == nil {
 			return nil, terminal.UsageError("--issuer needs --client-secret-file")
 		}
 		return nil, nil

@@ -4,16 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -29,6 +27,8 @@ type Uninstall struct {
 	DryRun, Yes bool
 
 	progress *progress
+	// wayBack holds the commands that install the platform again. It is nil until their files are saved.
+	wayBack *wayBack
 }
 
 var (
@@ -60,10 +60,10 @@ func (o *Uninstall) Run(ctx context.Context) error {
 		terminal.Say(o.Out, "Steading is not installed on the cluster at "+at.config.Host+".")
 		return nil
 	}
-	if err := present(o.Out, terminal.Rows{{"Cluster", at.String()}, {"Backups", "stay in their bucket"}}, steps); err != nil || o.DryRun {
+	if err := present(o.Out, terminal.Rows{{"Cluster", at.String()}, {"Backups", at.describeKeptBackups()}}, steps); err != nil || o.DryRun {
 		return err
 	}
-	if err := helm.Find(); err != nil {
+	if err := o.Helm.Find(); err != nil {
 		return err
 	}
 	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
@@ -73,17 +73,35 @@ func (o *Uninstall) Run(ctx context.Context) error {
 		return err
 	}
 	if err := o.progress.run(ctx, steps); err != nil {
+		o.wayBack.print(o.Out) // A later run may find too little of the platform to print the commands.
 		return err
 	}
 	terminal.Say(o.Out, "Steading is uninstalled.")
+	o.wayBack.print(o.Out)
 	if v := at.storeVolume(); v != nil {
-		terminal.Sayf(o.Out, "The object store's backups stay in the volume %s. To restore them, install with the saved keys and without --tenant:", v.Name)
-		terminal.Say(o.Out, "  kubectl steading install --backup-keys FILE")
-		terminal.Say(o.Out, "  kubectl steading bundles import-tenant TENANT")
-		terminal.Say(o.Out, "To delete them instead:")
+		terminal.Sayf(o.Out, "The object store's backups stay in the volume %s. To delete them for good:", v.Name)
 		terminal.Sayf(o.Out, `  kubectl patch persistentvolume %s -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'`, v.Name)
 	}
 	return nil
+}
+
+func (at *cluster) describeKeptBackups() string {
+	var places []string
+	for _, d := range append([]backupv1.Destination{at.backups.Destination}, at.backups.EarlierDestinations...) {
+		if d.Bucket != "" {
+			places = append(places, describeBucket(d))
+		}
+	}
+	if len(at.backups.Tenants) > 0 {
+		places = append(places, "the tenants' own buckets")
+	}
+	if v := at.storeVolume(); v != nil {
+		places = append(places, "the object store's volume "+v.Name)
+	}
+	if len(places) == 0 {
+		return "the platform has no bucket and no volume with backups"
+	}
+	return "stay in " + strings.Join(places, ", and in ")
 }
 
 // checkNoEnvironments returns an error if any environment or workload that may contain user data still exists.
@@ -111,13 +129,17 @@ func (o *Uninstall) steps(ctx context.Context, at *cluster) (steps []step, _ err
 	if err := errors.Join(err1, err2); err != nil {
 		return nil, err
 	}
+	steps, err := o.saveSteps(ctx, at)
+	if err != nil {
+		return nil, err
+	}
 	if len(ours) > 0 {
-		steps = append(keySteps(at),
+		steps = append(steps,
 			step{describeTenants(at), o.removeClaims},
 			step{"Delete the settings and the packages, which also deletes the usage records", func(ctx context.Context) error { return o.removePackages(ctx, ours) }})
 	}
 	if at.steading.Exists() || len(left) > 0 {
-		steps = append(steps, o.keepVolumeSteps(at)...)
+		steps = append(steps, keepVolumeSteps(o.Caller, at)...)
 		steps = append(steps, step{"Uninstall the chart, and delete its namespaces with their Secrets", func(ctx context.Context) error { return o.removeChart(ctx, at) }})
 	}
 	more, err := o.prerequisiteSteps(ctx, at, others)
@@ -133,24 +155,6 @@ func describeTenants(at *cluster) string {
 		all = append(all, t.Name)
 	}
 	return "Delete the tenants " + strings.Join(all, ", ") + ", with their Secrets, Contexts and RunnerPools"
-}
-
-// keySteps returns the step that writes the backup keys to a file, since the backups in the bucket cannot be decrypted without them.
-func keySteps(at *cluster) []step {
-	has := at.secret(at.backups.KeysSecretRef.Name)
-	if has == nil {
-		return nil
-	}
-	s := newSecret(has.Name, has.Data)
-	s.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}
-	file := has.Name + time.Now().UTC().Format("-20060102-150405") + ".yaml"
-	return []step{{"Write the backup encryption keys to " + file, func(context.Context) error {
-		text, err := yaml.Marshal(s)
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(file, text, 0o600)
-	}}}
 }
 
 // removeAll deletes all objects of the given kinds, and then waits until they are gone.

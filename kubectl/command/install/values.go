@@ -53,6 +53,15 @@ type runtimeSettings struct {
 
 // mergeFiles merges values files into a JSON object, as Helm does.
 func mergeFiles(all []byte, files ...string) ([]byte, error) {
+	patches, err := readValueFiles(files)
+	if err != nil {
+		return nil, err
+	}
+	return mergeValues(all, patches)
+}
+
+// readValueFiles returns the values in each file as a JSON object. It reads each file only once, because a file may be a pipe.
+func readValueFiles(files []string) (patches [][]byte, _ error) {
 	for _, file := range files {
 		text, err := os.ReadFile(file) //nolint:gosec // The user chooses the path.
 		if err == nil {
@@ -60,14 +69,22 @@ func mergeFiles(all []byte, files ...string) ([]byte, error) {
 		}
 		switch {
 		case err != nil:
+			return nil, fmt.Errorf("cannot read the values in %s: %w", file, err)
 		case string(text) == "null":
 		case !bytes.HasPrefix(text, []byte("{")):
 			return nil, fmt.Errorf("%s has no values: write them as YAML, such as \"registry: ghcr.io/acme\"", file)
 		default:
-			all, err = jsonpatch.MergePatch(all, text)
+			patches = append(patches, text)
 		}
+	}
+	return patches, nil
+}
+
+func mergeValues(all []byte, patches [][]byte) (_ []byte, err error) {
+	for _, patch := range patches {
+		all, err = jsonpatch.MergePatch(all, patch)
 		if err != nil {
-			return nil, fmt.Errorf("cannot read the values in %s: %w", file, err)
+			return nil, fmt.Errorf("cannot merge the values: %w", err)
 		}
 	}
 	return all, nil

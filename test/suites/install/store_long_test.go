@@ -103,8 +103,8 @@ id=${id#*://}; { grep -ls "${id:?}" /proc/[0-9]*/cgroup || true; } | cut -d/ -f3
 }
 
 func (c *cluster) reinstallWithSavedKeys(t *testing.T) {
-	c.run(t, "kubectl steading delete acme/dev --yes; kubectl steading uninstall --yes", "backups stay in the volume")
-	c.run(t, reinstall+" --backup-keys backup-keys-*.yaml"+c.flags, "Reuse the volume")
+	c.run(t, "kubectl steading delete acme/dev --yes; kubectl steading uninstall --yes | tee uninstalled", "backups stay in the volume")
+	c.run(t, "$(grep '^  kubectl steading install' uninstalled) --yes --skip-proof"+c.flags, "Reuse the volume")
 	c.run(t, "kubectl steading bundles import-tenant acme --environment dev; "+awaitDev, "second")
 }
 

@@ -50,12 +50,14 @@ type Release struct {
 	Values []byte
 	// Flags are additional flags for helm upgrade.
 	Flags []string
+	// Incomplete is true if an object of the release is missing from the cluster.
+	Incomplete bool
 }
 
 // NeedsApply reports whether the release must be installed or upgraded, which is the case unless the same chart version is already deployed
-// with the same values.
+// with the same values, and is complete.
 func (r Release) NeedsApply() bool {
-	return !r.Last.Deployed() || r.Last.Version != r.Chart.Version || !jsonpatch.Equal(r.Last.Values, r.Values)
+	return r.Incomplete || !r.Last.Deployed() || r.Last.Version != r.Chart.Version || !jsonpatch.Equal(r.Last.Values, r.Values)
 }
 
 // A CLI runs the helm binary against one cluster.
@@ -64,11 +66,13 @@ type CLI struct {
 	Env []string
 	// Timeout is the value of Helm's --timeout flag, which limits each wait.
 	Timeout time.Duration
+	// Exec receives Helm's standard input and arguments, and returns its output. Nil selects the binary on the PATH.
+	Exec func(ctx context.Context, input []byte, args ...string) ([]byte, error)
 }
 
 // Find returns an error if helm is not on the PATH.
-func Find() error {
-	if _, err := exec.LookPath("helm"); err != nil {
+func (p CLI) Find() error {
+	if _, err := exec.LookPath("helm"); err != nil && p.Exec == nil {
 		return errors.New("this command needs helm, version 3.14 or newer: install it from https://helm.sh/docs/intro/install")
 	}
 	return nil
@@ -107,7 +111,10 @@ func (p CLI) Uninstall(ctx context.Context, r Revision) error {
 }
 
 func (p CLI) run(ctx context.Context, input []byte, args ...string) ([]byte, error) {
-	if err := Find(); err != nil {
+	if p.Exec != nil {
+		return p.Exec(ctx, input, args...)
+	}
+	if err := p.Find(); err != nil {
 		return nil, err
 	}
 	cmd := exec.CommandContext(ctx, "helm", args...) //nolint:gosec // The user's own program, with the user's arguments.

@@ -39,6 +39,8 @@ type Revision struct { //nolint:recvcheck // Only the read method needs a pointe
 	ChartAnnotations map[string]string
 	// Values are the user-supplied values, as a JSON object.
 	Values []byte
+	// DeployedValues are the values of the newest revision that Helm has applied successfully. They are nil if there is none.
+	DeployedValues []byte
 	// Secret is the metadata of Helm's Secret, which includes the labels of the release.
 	Secret metav1.ObjectMeta
 
@@ -49,8 +51,14 @@ type Revision struct { //nolint:recvcheck // Only the read method needs a pointe
 func Last(ctx context.Context, c *client.Client, namespace, name string) (Revision, error) {
 	r := Revision{Name: name, Namespace: namespace, Values: []byte("{}")}
 	all, err := client.List[corev1.Secret](ctx, c, client.Ref{Resource: secrets, Namespace: namespace, Labels: "owner=helm,name=" + name})
+	slices.SortFunc(all, func(a, b corev1.Secret) int { return cmp.Compare(number(b), number(a)) })
 	if err == nil && len(all) > 0 {
-		err = r.read(slices.MaxFunc(all, func(a, b corev1.Secret) int { return cmp.Compare(number(a), number(b)) }))
+		err = r.read(all[0])
+	}
+	if i := slices.IndexFunc(all, func(s corev1.Secret) bool { return s.Labels["status"] == statusDeployed }); err == nil && i >= 0 {
+		deployed := Revision{Values: []byte("{}")}
+		err = deployed.read(all[i])
+		r.DeployedValues = deployed.Values
 	}
 	if err != nil {
 		return r, fmt.Errorf("cannot read the Helm release %s: %w", name, err)
@@ -60,6 +68,9 @@ func Last(ctx context.Context, c *client.Client, namespace, name string) (Revisi
 
 // Deployed reports whether Helm has applied the revision successfully.
 func (r Revision) Deployed() bool { return r.Status == statusDeployed }
+
+// Failed reports whether Helm has given up on the revision, possibly after applying part of it.
+func (r Revision) Failed() bool { return r.Status == statusFailed }
 
 func number(s corev1.Secret) int {
 	n, _ := strconv.Atoi(s.Labels["version"]) // Ignore the error: Helm always writes a number.

@@ -1,0 +1,147 @@
+package install
+
+import (
+	"encoding/json"
+	"errors"
+	"maps"
+
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// fields holds the fields of a JSON object, including those that are unknown to this plugin.
+type fields map[string]json.RawMessage
+
+// A providerConfig is the ClusterProviderConfig of any provider.
+type providerConfig struct {
+	Metadata metav1.ObjectMeta `json:"metadata"`
+	Spec     fields            `json:"spec"`
+}
+
+// storeSetting is the field of provider-backup's settings that the chart derives from the value objectStore.
+const storeSetting = "objectStore"
+
+// settingsOf returns the value settings.PROVIDER. It is empty if the values have none.
+func settingsOf(values []byte, provider string) fields {
+	var v struct {
+		Settings map[string]fields `json:"settings"`
+	}
+	_ = json.Unmarshal(values, &v) // Ignore the error: [edit] reports invalid values.
+	all := fields{}
+	maps.Copy(all, v.Settings[provider])
+	maps.DeleteFunc(all, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
+	return all
+}
+
+// replaceSettings replaces fields of the value settings.PROVIDER. A nil field is removed.
+func replaceSettings(values []byte, provider string, replaced fields) ([]byte, error) {
+	if len(replaced) == 0 {
+		return values, nil
+	}
+	removed := fields{}
+	for name := range replaced {
+		removed[name] = nil
+	}
+	for _, change := range []fields{removed, replaced} { // A single merge patch would keep the nested fields.
+		patch, err := json.Marshal(map[string]map[string]fields{"settings": {provider: change}})
+		if err == nil {
+			values, err = jsonpatch.MergePatch(values, patch)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return values, nil
+}
+
+// merge applies JSON merge patches to the fields.
+func (f fields) merge(patches ...fields) (merged fields, _ error) {
+	all, err := json.Marshal(f)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range patches {
+		patch, err := json.Marshal(p)
+		if err == nil {
+			all, err = jsonpatch.MergePatch(all, patch)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	err = json.Unmarshal(all, &merged)
+	return merged, err
+}
+
+// currentValues returns the values that describe the running platform. They differ from Helm's newest revision in two ways:
+//
+//   - The values of a failed revision are discarded, because they may be the cause of the failure.
+//   - The live backup settings take precedence. Otherwise the next upgrade would restore a revoked recipient, or a former bucket.
+func (at *cluster) currentValues() ([]byte, error) {
+	last, current := at.steading, at.steading.Values
+	if last.Failed() && last.DeployedValues != nil {
+		current = last.DeployedValues
+	}
+	if last.Unfinished() || len(at.backupConfigs) == 0 { // The next run resumes an unfinished revision.
+		return current, nil
+	}
+	live, named, replaced := at.backupConfigs[0].Spec, settingsOf(current, "backup"), fields{}
+	maps.Copy(named, settingsOf(last.Values, "backup"))
+	delete(named, storeSetting)
+	for name, value := range named {
+		// The live field may have defaults in addition to the value, so compare it with itself after a merge.
+		merged, err := fields{name: live[name]}.merge(fields{name: value})
+		if err != nil {
+			return nil, err
+		}
+		if last.Failed() || live[name] == nil || !jsonpatch.Equal(merged[name], live[name]) {
+			replaced[name] = live[name]
+		}
+	}
+	return replaceSettings(current, "backup", replaced)
+}
+
+// plannedBackups returns provider-backup's settings as they will be after Helm has applied the plan's values. The chart's hook uses
+// server-side apply, which keeps the fields that an operator has set by hand.
+func (p *plan) plannedBackups() (s backupSettings, err error) {
+	ours, live := p.steading(), fields{}
+	if len(p.at.backupConfigs) > 0 {
+		maps.Copy(live, p.at.backupConfigs[0].Spec)
+	}
+	applied, next := settingsOf(ours.Last.Values, "backup"), settingsOf(ours.Values, "backup")
+	if ours.Last.Unfinished() {
+		applied, err = settingsOf(ours.Last.DeployedValues, "backup").merge(applied)
+		if err != nil {
+			return s, err
+		}
+	}
+	changes, err := difference(applied, next)
+	if err != nil {
+		return s, err
+	}
+	planned, err := live.merge(changes, next)
+	if err != nil {
+		return s, err
+	}
+	text, err := json.Marshal(planned)
+	if err != nil {
+		return s, err
+	}
+	err = json.Unmarshal(text, &s)
+	return s, err
+}
+
+// difference returns the JSON merge patch that turns one object into another.
+func difference(from, to any) (patch fields, _ error) {
+	before, err1 := json.Marshal(from)
+	after, err2 := json.Marshal(to)
+	if err := errors.Join(err1, err2); err != nil {
+		return nil, err
+	}
+	text, err := jsonpatch.CreateMergePatch(before, after)
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(text, &patch)
+	return patch, err
+}

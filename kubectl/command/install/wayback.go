@@ -1,0 +1,322 @@
+package install
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/crossplanechart"
+	"github.com/steading-dev/steading/kubectl/cli/terminal"
+)
+
+const (
+	// annotationWayBack is set on the Secret of the Helm revision. It holds a [wayBack] as JSON, for an uninstall that has to be resumed.
+	annotationWayBack = "steading.dev/saved-by-uninstall"
+	// savedValuesHeader is the first line of the values that uninstall saves.
+	savedValuesHeader = "# Saved by kubectl steading uninstall. With this line, install adds no defaults to these values."
+	// chartManager is the field manager of the chart's hook.
+	chartManager = "steading-chart"
+)
+
+var (
+	providers = []string{"runtime", "forgejo", "engine", "backup"}
+	exports   = client.NewRef("backup.steading.dev", "v1alpha1", "tenantexports")
+)
+
+// A wayBack holds the commands that install the same platform again, and restore its newest backups.
+type wayBack struct {
+	Directory string   `json:"directory"`
+	Files     []string `json:"files"`
+	Tenants   []string `json:"tenants"`
+	Commands  []string `json:"commands"`
+	// Notes are printed before the commands.
+	Notes []string `json:"notes"`
+
+	// contents holds the content of each file until it is written.
+	contents [][]byte
+}
+
+// savedByUninstall reports whether a values file is the complete description of an earlier platform.
+func savedByUninstall(file string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() { // A pipe can be read only once.
+		return false
+	}
+	text, _ := os.ReadFile(file) //nolint:gosec // The user chooses the path, and mergeFiles reports an error.
+	return bytes.HasPrefix(text, []byte(savedValuesHeader))
+}
+
+// saveSteps returns the step that saves what the next installation needs. If an earlier run has already deleted part of the platform, the
+// files of that run are more complete, and there is no step.
+func (o *Uninstall) saveSteps(ctx context.Context, at *cluster) ([]step, error) {
+	if earlier := at.earlierWayBack(); earlier != nil {
+		o.wayBack = earlier
+		return nil, nil
+	}
+	keys := at.secret(keysSecret(&values{}, at))
+	if !at.steading.Exists() && (keys == nil || len(at.backupConfigs) == 0) {
+		return nil, nil
+	}
+	w, err := o.planWayBack(ctx, at)
+	if err != nil {
+		return nil, fmt.Errorf("cannot collect the platform's settings: %w", err)
+	}
+	return []step{{"Save what the next installation needs to " + strings.Join(w.Files, ", "), func(ctx context.Context) error {
+		err := w.save()
+		if err != nil && keys != nil {
+			return fmt.Errorf("cannot save the backup keys, so nothing was deleted: %w. Run the command in a writable directory", err)
+		}
+		if err != nil {
+			terminal.Sayf(o.Err, "Warning: the platform's settings are not saved: %v", err)
+			return nil
+		}
+		o.wayBack = w
+		record, err := json.Marshal(w)
+		if err != nil || !at.steading.Exists() {
+			return err
+		}
+		return at.steading.Annotate(ctx, o.Caller, annotationWayBack, string(record))
+	}}}, nil
+}
+
+// earlierWayBack returns the result of an interrupted run that has begun to delete the platform, if its files still exist.
+func (at *cluster) earlierWayBack() *wayBack {
+	w := &wayBack{}
+	if json.Unmarshal([]byte(at.steading.Secret.Annotations[annotationWayBack]), w) != nil {
+		return nil
+	}
+	var left []string
+	for _, t := range at.savedTenants() {
+		left = append(left, t.Metadata.Name)
+	}
+	begun := len(left) < len(w.Tenants) || at.runtime.RuntimeChart.Version == ""
+	usedAgain := slices.ContainsFunc(left, func(name string) bool { return !slices.Contains(w.Tenants, name) })
+	if !begun || usedAgain || slices.ContainsFunc(w.Files, func(file string) bool { return !exists(filepath.Join(w.Directory, file)) }) {
+		return nil
+	}
+	return w
+}
+
+func (at *cluster) savedTenants() (all []*tenantManifest) {
+	for _, t := range at.tenants {
+		if t.Name != smokeTenant && t.DeletionTimestamp == nil {
+			all = append(all, newTenant(t.Name, t.Spec))
+		}
+	}
+	return all
+}
+
+func (o *Uninstall) planWayBack(ctx context.Context, at *cluster) (*wayBack, error) {
+	all, err := o.savedValues(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	_, v, err1 := edit(all, func(*values) error { return nil })
+	valuesText, err2 := yaml.JSONToYAML(all)
+	tenantsText, err3 := encodeDocuments(at.savedTenants())
+	saved, err4 := at.savedSecrets(v, all)
+	directory, err5 := os.Getwd()
+	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
+		return nil, err
+	}
+	w := &wayBack{Directory: directory}
+	install := []string{"kubectl steading install", "--values " + w.add("steading-values", ".yaml", slices.Concat([]byte(savedValuesHeader+"\n"), valuesText))}
+	if saved.keys != nil || len(saved.others) > 0 {
+		text, err := encodeSecrets(saved)
+		if err != nil {
+			return nil, err
+		}
+		file := w.add(keysSecret(v, at), ".yaml", text)
+		install = append(install, "--backup-keys "+file)
+		w.Notes = append(w.Notes, "Keep "+file+" out of git. It has the platform's keys and credentials, and no backup can be restored without it.")
+	}
+	if d := v.Settings.Backup.Destination; d.Bucket != "" {
+		install = append(install, "--bucket "+shellWord(bucketURL(d)))
+	}
+	source, err := w.sourceFlags(at, v)
+	if err != nil {
+		return nil, err
+	}
+	w.Commands = []string{strings.Join(append(install, source...), " ")}
+	return w, o.addTenants(ctx, at, w, tenantsText)
+}
+
+// savedValues returns the release's values, with the live settings that an operator has set or changed without the chart. It omits the
+// settings that the chart derives, such as the versions of images.
+func (o *Uninstall) savedValues(ctx context.Context, at *cluster) ([]byte, error) {
+	all, err := at.currentValues()
+	if err != nil {
+		return nil, err
+	}
+	for _, provider := range providers {
+		configs, err := list[providerConfig](ctx, o.Caller, defaultConfigOf(provider))
+		if err != nil {
+			return nil, err
+		}
+		for _, config := range configs {
+			all, err = replaceSettings(all, provider, config.handWritten())
+			if err != nil {
+				return nil, err
+			}
+		}
+	}
+	if at.steading.Unfinished() && len(at.backupConfigs) > 0 { // The values may name a bucket that has not received a backup.
+		live := at.backupConfigs[0].Spec
+		all, err = replaceSettings(all, "backup", fields{"destination": live["destination"], "earlierDestinations": live["earlierDestinations"]})
+		if err != nil {
+			return nil, err
+		}
+	}
+	all, _, err = edit(all, func(v *values) error {
+		if registry := registryOf(v, at.steading); registry != publicRegistry {
+			v.Registry = registry
+		}
+		if at.backups.ObjectStore != nil {
+			v.ObjectStore.Enabled = new(true)
+		}
+		return nil
+	})
+	return all, err
+}
+
+// handWritten returns the fields of the spec that a client other than the chart's hook has written, in whole or in part.
+func (c providerConfig) handWritten() fields {
+	own, ofChart := fields{}, fields{}
+	for _, entry := range c.Metadata.ManagedFields {
+		var owned struct {
+			Spec fields `json:"f:spec"`
+		}
+		if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil {
+			continue
+		}
+		to := own
+		if entry.Manager == chartManager {
+			to = ofChart
+		}
+		for name, value := range c.Spec {
+			if owned.Spec["f:"+name] != nil {
+				to[name] = value
+			}
+		}
+	}
+	if ofChart["runtimeChart"] != nil { // Each upgrade changes its version.
+		delete(own, "runtimeChart")
+	}
+	delete(own, storeSetting)
+	return own
+}
+
+// savedSecrets returns the backup keys, and the Secrets whose names occur in the values or in a Tenant. It omits the Secrets that the next
+// installation or a controller creates again.
+func (at *cluster) savedSecrets(v *values, values []byte) (saved savedSecrets, _ error) {
+	tenants, err := json.Marshal(at.savedTenants())
+	if err != nil {
+		return saved, err
+	}
+	for _, s := range at.secrets {
+		named := bytes.Contains(values, []byte(`"`+s.Name+`"`)) || bytes.Contains(tenants, []byte(`"`+s.Name+`"`))
+		switch {
+		case s.Name == keysSecret(v, at):
+			saved.keys = &s
+		case s.Name == names.ObjectStore, s.Name == registrySecret, s.Annotations["cert-manager.io/certificate-name"] != "":
+		case named && len(s.Data) > 0:
+			saved.others = append(saved.others, &s)
+		}
+	}
+	return saved, nil
+}
+
+// sourceFlags returns the flags that select the same charts as before.
+func (w *wayBack) sourceFlags(at *cluster, v *values) (flags []string, _ error) {
+	if at.steading.Exists() {
+		flags = append(flags, "--version "+shellWord(at.steading.Version))
+	}
+	if at.steading.ChartAnnotations["steading.dev/flat"] == "true" {
+		flags = append(flags, "--chart "+shellWord("oci://"+registryOf(v, at.steading)+"/steading-chart"))
+	}
+	if s := findSecret(at.packageSecrets, registrySecret); s != nil {
+		flags = append(flags, "--registry-config "+w.add(registrySecret, ".json", s.Data[corev1.DockerConfigJsonKey]))
+	}
+	if !installedByPlugin(at.crossplane) {
+		return flags, nil
+	}
+	if at.crossplane.Secret.Labels[labelOwnChart] != "" {
+		w.Notes = append(w.Notes, "Crossplane was installed from your own chart. To use that chart again, add --crossplane-chart to the first command.")
+	}
+	defaults, err := json.Marshal(crossplanechart.For(len(at.nodes)))
+	if err != nil || jsonpatch.Equal(defaults, at.crossplane.Values) {
+		return flags, err
+	}
+	text, err := yaml.JSONToYAML(at.crossplane.Values)
+	return append(flags, "--crossplane-values "+w.add("crossplane-values", ".yaml", text)), err
+}
+
+// addTenants adds the commands that create the tenants as they are now, and restore the environments of those that have backups. A backup
+// also contains its Tenant, but with the members of that time.
+func (o *Uninstall) addTenants(ctx context.Context, at *cluster, w *wayBack, manifests []byte) error {
+	if len(manifests) == 0 {
+		return nil
+	}
+	backups, err := list[backupv1.TenantExport](ctx, o.Caller, exports)
+	if err != nil {
+		return err
+	}
+	file := w.add("steading-tenants", ".yaml", manifests)
+	w.Commands = append(w.Commands, "kubectl apply -f "+file, "kubectl wait --for=condition=Ready --timeout=10m -f "+file)
+	for _, t := range at.savedTenants() {
+		name := t.Metadata.Name
+		w.Tenants = append(w.Tenants, name)
+		if slices.ContainsFunc(backups, func(e backupv1.TenantExport) bool { return e.Namespace == names.TenantNamespace(name) && hasBundle(e) }) {
+			w.Commands = append(w.Commands, "kubectl steading bundles import-tenant "+name)
+		}
+	}
+	return nil
+}
+
+func hasBundle(e backupv1.TenantExport) bool {
+	return slices.ContainsFunc(e.Status.Environments, func(of backupv1.EnvironmentExport) bool { return of.Phase == backupv1.Complete })
+}
+
+// add plans a new file, and returns its name.
+func (w *wayBack) add(base, extension string, content []byte) string {
+	name := newFileName(base, extension)
+	w.Files = append(w.Files, name)
+	w.contents = append(w.contents, content)
+	return name
+}
+
+func (w *wayBack) save() error {
+	for i, name := range w.Files {
+		if err := writeNew(name, w.contents[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// print prints the commands. It does nothing if w is nil.
+func (w *wayBack) print(out io.Writer) {
+	if w == nil {
+		return
+	}
+	for _, note := range w.Notes {
+		terminal.Say(out, note)
+	}
+	terminal.Sayf(out, "To install the same platform again, with its newest backups, run in %s:", w.Directory)
+	for _, command := range w.Commands {
+		terminal.Say(out, "  "+command)
+	}
+}
