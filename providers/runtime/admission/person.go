@@ -28,16 +28,15 @@ func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
 		a.Request.Person, has, *most, a.kindName())
 }
 
-// personTotal rejects growth beyond perPerson.total. Stopped environments count in full, so this limit never delays a start. Builders do
-// not count, since the operator sets their size.
+// personTotal rejects growth beyond perPerson.total. Builders do not count, since the operator sets their size.
 func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	budget := d.quotaOfPerson(a).Total
 	if budget == nil || a.Request.Builder {
 		return nil
 	}
 	sum := want
-	for _, held := range d.othersOfPerson(a) {
-		if size := held.full(); size != nil {
+	for _, held := range d.chargedToPerson(a) {
+		if size := held.Counts(); size != nil {
 			sum = sum.Add(*size)
 		}
 	}
@@ -46,10 +45,24 @@ func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		if projected.Cmp(most) > 0 && w.Quantity.Cmp(amountOf(capsOf(a), w.Name)) > 0 {
 			return refuse(steading.ReasonPersonLimit,
 				"the total %s of %s would be %s, but the quota per user is %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
-				w.Name, a.Request.Person, formatQuantity(projected), formatQuantity(most), d.lower(a, w.Name), usedBy(d.othersOfPerson(a), (*Allocation).full, w.Name))
+				w.Name, a.Request.Person, formatQuantity(projected), formatQuantity(most), d.lower(a, w.Name), usedBy(d.chargedToPerson(a), (*Allocation).Counts, w.Name))
 		}
 	}
 	return nil
+}
+
+// chargedToPerson yields the user's other environments with their allocations as perPerson.total counts them. A stopped environment counts
+// in full unless it has expired, so that this limit never delays a start.
+func (d *decider) chargedToPerson(a Applicant) iter.Seq2[Applicant, *Allocation] {
+	return func(yield func(Applicant, *Allocation) bool) {
+		for other, held := range d.othersOfPerson(a) {
+			charged := *held
+			charged.Grant.GivenBack = held.Grant.GivenBack && other.expired()
+			if !yield(other, &charged) {
+				return
+			}
+		}
+	}
 }
 
 func (s *State) quotaOfPerson(a Applicant) steading.PersonQuota {

@@ -87,8 +87,8 @@ type Applicant struct {
 	// Claimed is the creation time of the claim. Older claims are decided first.
 	Claimed time.Time
 	Request v1alpha1.Request
-	// Leaving is true if the environment is being deleted or has expired. Such an environment gets no new grant. It counts towards resource
-	// totals and its context's capacity, but not towards the quota's maxEnvironments.
+	// Leaving is true if the environment is being deleted or has expired. Such an environment gets no new grant. Its allocation counts
+	// towards resource totals and its context's capacity, but not towards the quota's maxEnvironments.
 	Leaving bool
 	// Paused is true if an operator paused the environment's Placement. The environment gets no new grant, and its current grant still
 	// counts against the quota.

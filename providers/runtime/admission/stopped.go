@@ -11,6 +11,9 @@ import (
 // Stopped reports whether the claim or its schedule requires zero replicas.
 func (a Applicant) Stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
 
+// expired reports whether the environment has expired. It remains an applicant until its data is deleted.
+func (a Applicant) expired() bool { return a.Schedule.Is(steading.ScheduleExpired) }
+
 // givenBack reports whether the applicant has released its CPU, memory and extended resources for other environments to use.
 func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
@@ -20,7 +23,12 @@ func (s *State) StopAndStart() {
 	var starting []*Applicant
 	for i := range s.Applicants {
 		switch a := &s.Applicants[i]; {
-		case !a.Placed(), a.Leaving, a.Paused, a.Request.DryRun:
+		case !a.Placed(), a.Paused:
+		case a.expired() && a.Down:
+			// An expired environment never starts again, so it needs no reservation under any policy. Its deletion can wait indefinitely
+			// for a last backup.
+			a.Granted.Grant.GivenBack = true
+		case a.Leaving, a.Request.DryRun:
 		case a.Stopped() && a.Down:
 			// Modify a copy of the grant. The Ledger shares the pointers in the original, and is later compared with the result to detect
 			// changes.
