@@ -136,7 +136,7 @@ spec:
       || !(request.userInfo.username in namespaceObject.metadata.annotations[?'steading.dev/overdrawn'].orValue('').split('\n'))
     reason: Forbidden
     message: >-
-      you have 10 or more environments that are refused, only planned or expired: delete some of them first. kubectl steading status lists them
+      you have 10 or more environments that are refused or only planned: delete some of them first. kubectl steading status lists them
   # provider-backup gives a requester only the bundles that the requester may access.
   - expression: >-
       variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from

@@ -363,7 +363,7 @@ func TestDriftIsRepaired(t *testing.T) {
 			if done, err := w.look(); !done || err != nil {
 				t.Errorf("%s: one update is not enough: %v", tc.reason, err)
 			}
-			if stale, err := ensure.Diff(t.Context(), w.c.reader, partsOf(w.home, nil)...); err != nil || len(stale) > 0 || ensure.Differs(namespaceOf(w.home, nil), w.namespace()) {
+			if stale, err := ensure.Diff(t.Context(), w.c.reader, partsOf(w.home, unadmitted{})...); err != nil || len(stale) > 0 || ensure.Differs(namespaceOf(w.home, unadmitted{}), w.namespace()) {
 				t.Errorf("%s: stale %+v, %v", tc.reason, stale, err)
 			}
 		})

@@ -6,12 +6,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestAMembersRefusedClaimsDoNotUseUpTheObjectQuota(t *testing.T) {
+func TestRefusedAndExpiredClaimsDoNotUseUpTheObjectQuota(t *testing.T) {
 	w := newWorld(t).settle()
 	var made []*v1alpha1.Placement
 	add := func(n int, tenant, person string, seen v1alpha1.PlacementObservation) {
@@ -46,4 +48,16 @@ func TestAMembersRefusedClaimsDoNotUseUpTheObjectQuota(t *testing.T) {
 	want(31, "")
 	add(mostUnadmitted, "acme", "ben", refused)
 	want(20+mostUnadmitted, "ben")
+
+	expired := v1alpha1.PlacementObservation{DecidedGeneration: 1, Schedule: &steading.ScheduleStatus{State: steading.ScheduleExpired}}
+	add(15, "acme", "ada", expired)
+	add(15, "acme", "", expired)
+	want(50+mostUnadmitted, "ben")
+	expired.Grant = &v1alpha1.Grant{}
+	add(1, "acme", "", expired)
+	want(50+mostUnadmitted, "ben")
+	withData, withoutData := made[len(made)-1], made[len(made)-2]
+	if !unadmittedChanged().Update(event.UpdateEvent{ObjectOld: withData, ObjectNew: withoutData}) {
+		t.Error("the Home is not reconciled when an owner's expired environment loses its grant")
+	}
 }
