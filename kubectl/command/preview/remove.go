@@ -69,14 +69,14 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 }
 
 // removeExpired is like [Options.lookUp], but first removes a preview of the same name that has expired or is being deleted. It also removes the
-// repository's other expired previews.
+// leftovers of the repository's other previews.
 func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := o.lookUp(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	if err := o.sweep(ctx, c, e.Namespace); err != nil {
-		terminal.Say(o.Err, "Warning: cannot delete an expired preview: "+err.Error())
+		terminal.Say(o.Err, "Warning: cannot delete the leftovers of another preview: "+err.Error())
 	}
 	if e.DeletionTimestamp == nil && e.Status.Phase != steading.EnvironmentExpired {
 		return e, nil
@@ -87,7 +87,8 @@ func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steadin
 	return o.lookUp(ctx, c)
 }
 
-// sweep deletes the claim, the Secret and the builder of each other expired preview of the same repository.
+// sweep deletes the claim, the Secret and the builder of each other expired preview of the same repository. It also deletes the builders
+// of closed pull requests.
 func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string) error {
 	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
@@ -98,7 +99,7 @@ func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string)
 			err = errors.Join(err, o.remove(ctx, c, e))
 		}
 	}
-	return err
+	return errors.Join(err, o.sweepBuilders(ctx, c, all))
 }
 
 // remove deletes a preview with its Secrets and its builder. The Secrets and the builder may exist even if the claim does not.

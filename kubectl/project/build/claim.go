@@ -1,10 +1,7 @@
 package build
 
 import (
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -116,33 +113,3 @@ func (c *Cluster) create(ctx context.Context) (*steading.Environment, error) {
 }
 
 func nextExpiry() *metav1.Time { return &metav1.Time{Time: time.Now().Add(keepUnused)} }
-
-// ScopeFor returns the scope of the builder for an environment. An environment with spec.contextRef or an isolated network gets a separate
-// builder with the same settings, so that a build step has no more network access than the environment's own code.
-func ScopeFor(scope string, on *steading.ContextReference, network *steading.Network) string {
-	isolation := ""
-	if network != nil && network.Isolated {
-		rules := fmt.Append(nil, network.Allow)
-		if network.Egress != nil {
-			hosts, _ := json.Marshal(network.Egress) //nolint:errchkjson // It was decoded from JSON.
-			rules = append(rules, hosts...)
-		}
-		isolation = fmt.Sprintf("isolated%.3x", sha256.Sum256(rules))
-	}
-	if on == nil && isolation == "" {
-		return scope
-	}
-	return names.BuilderScope(scope, "in", cmp.Or(on, &steading.ContextReference{}).Name, isolation)
-}
-
-// RemoveBuilders deletes the caller's builders of a scope, with their caches. Their images stay in the registry.
-func RemoveBuilders(ctx context.Context, c *client.Client, namespace, scope string) error {
-	all, err := client.List[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
-	for _, e := range all {
-		b := e.Spec.Builder
-		if b != nil && e.Spec.Person == c.UserName(ctx) && b.Scope == ScopeFor(scope, e.Spec.ContextRef, e.Spec.Network) {
-			err = errors.Join(err, c.Delete(ctx, client.RefOf(&e)))
-		}
-	}
-	return err
-}
