@@ -120,6 +120,8 @@ func TestWarningNamesTheChangeToCommit(t *testing.T) {
 // uses server-side apply. The server records the writes to claims, but does not apply them.
 type gitServer struct {
 	tool gitops.Tool
+	// schedule is the environments' status.schedule as JSON, or empty.
+	schedule string
 
 	mu     sync.Mutex
 	writes []string
@@ -159,6 +161,9 @@ func (s *gitServer) claims() map[string]json.RawMessage {
 		members  = `"members": [{"kind": "User", "name": "login:ben"}]`
 	)
 	status := `"phase": "Running", "power": "Running", "conditions": [{"type": "Observed", "status": "True", "reason": "Current"}]`
+	if s.schedule != "" {
+		status += `, "schedule": ` + s.schedule
+	}
 	if len(s.writes) == 0 {
 		status += `, "keptVolumes": [{"name": "old", "uid": "2"}]`
 	}

@@ -18,13 +18,6 @@ import (
 // OverrideGit makes the client send the writes that package gitops rejects. Only a command that was given --force calls it.
 func (c *Client) OverrideGit() { c.overridesGit.Store(true) }
 
-type warningsKey struct{}
-
-// WithWarnings returns a context in which warn is called after each write that git will undo.
-func WithWarnings(ctx context.Context, warn func(message string)) context.Context {
-	return context.WithValue(ctx, warningsKey{}, warn)
-}
-
 // A managedClaim is a stored claim that git manages.
 type managedClaim struct {
 	metav1.PartialObjectMetadata
@@ -78,10 +71,7 @@ func (c *Client) patchManaged(ctx context.Context, ref Ref, claim *managedClaim,
 	if err := c.do(ctx, http.MethodPatch, ref, patch, nil); err != nil {
 		return err
 	}
-	warn, ok := ctx.Value(warningsKey{}).(func(string))
-	if warning := gitops.Warning(claim, before, after); ok && warning != "" {
-		warn(warning)
-	}
+	warn(ctx, gitops.Warning(claim, before, after))
 	return nil
 }
 

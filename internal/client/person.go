@@ -85,8 +85,14 @@ func (c *Client) Colleague(ctx context.Context, e *steading.Environment) string 
 	return ""
 }
 
-// Announce prints whose environment the caller is about to change, if it belongs to another user.
+// Announce calls [Client.AnnouncePerson] and [Client.WarnOfExpiry] for an environment that the caller is about to change.
 func (c *Client) Announce(ctx context.Context, to io.Writer, e *steading.Environment) {
+	c.AnnouncePerson(ctx, to, e)
+	c.WarnOfExpiry(ctx, e)
+}
+
+// AnnouncePerson prints whose environment the caller is about to change, if it belongs to another user.
+func (c *Client) AnnouncePerson(ctx context.Context, to io.Writer, e *steading.Environment) {
 	if colleague := c.Colleague(ctx, e); colleague != "" {
 		display.Sayf(to, "%s belongs to %s.", NameOf(e), colleague)
 	}

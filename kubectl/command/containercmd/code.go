@@ -49,7 +49,7 @@ func codeCommand(c *client.Client) *cobra.Command {
 			if s.InFolder && len(s.Rest) > 0 && (len(s.Rest) > 1 || project.HasService(s.Environment, s.Rest[0])) {
 				ch.Service, s.Rest = s.Rest[0], s.Rest[1:]
 			}
-			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+			v, err := ch.begin(cmd.Context(), c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -54,7 +54,7 @@ func cpCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			ch.Service = cmp.Or(cmp.Or(s.Rest...), ch.Service)
-			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+			v, err := ch.begin(cmd.Context(), c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -28,7 +28,11 @@ func credentialCommand(c *client.Client) *cobra.Command {
 		Hidden: true,
 		Args:   cobra.ExactArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := new(choice).find(cmd.Context(), c, args[0], cmd.ErrOrStderr())
+			env, err := c.Environment(cmd.Context(), args[0])
+			if err != nil {
+				return err
+			}
+			v, err := new(choice).visitOf(c, env, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -84,14 +84,16 @@ func (ch *choice) visit(cmd *cobra.Command, c *client.Client, args []string) (*v
 	if err != nil {
 		return nil, err
 	}
-	return ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
-}
-
-func (ch *choice) find(ctx context.Context, c *client.Client, name string, stderr io.Writer) (*visit, error) {
-	env, err := c.Environment(ctx, name)
+	env, err := c.Environment(cmd.Context(), name)
 	if err != nil {
 		return nil, err
 	}
+	return ch.begin(cmd.Context(), c, env, cmd.ErrOrStderr())
+}
+
+// begin is like [choice.visitOf], but also warns if the environment expires soon.
+func (ch *choice) begin(ctx context.Context, c *client.Client, env *steading.Environment, stderr io.Writer) (*visit, error) {
+	c.WarnOfExpiry(ctx, env)
 	return ch.visitOf(c, env, stderr)
 }
 
@@ -115,7 +117,7 @@ func subjectOf(cmd *cobra.Command, c *client.Client, files *project.Files, args 
 // enter returns the namespace or machine of the subject's environment, with the subject's service selected if it names one.
 func (ch *choice) enter(ctx context.Context, c *client.Client, s project.Subject, stderr io.Writer) (place, error) {
 	ch.Service = cmp.Or(s.Rest...)
-	v, err := ch.visitOf(c, s.Environment, stderr)
+	v, err := ch.begin(ctx, c, s.Environment, stderr)
 	if err != nil {
 		return nil, err
 	}

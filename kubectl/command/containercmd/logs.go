@@ -78,7 +78,7 @@ func logsCommand(c *client.Client) *cobra.Command {
 
 func (ch *choice) printLogs(cmd *cobra.Command, c *client.Client, s project.Subject, o client.LogOptions) error {
 	ch.Service = cmp.Or(s.Rest...)
-	v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+	v, err := ch.begin(cmd.Context(), c, s.Environment, cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ func openCommand(c *client.Client) *cobra.Command {
 			if len(s.Rest) > 1 {
 				return fmt.Errorf("write the port after a colon: kubectl steading open %s:%s", s.Rest[0], s.Rest[1])
 			}
-			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+			v, err := ch.begin(cmd.Context(), c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

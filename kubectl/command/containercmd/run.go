@@ -114,7 +114,7 @@ You can therefore use "run" before the first "up", and for a service whose profi
 			if err != nil {
 				return err
 			}
-			v, err := ch.visitOf(c, s.Environment, o.Err)
+			v, err := ch.begin(cmd.Context(), c, s.Environment, o.Err)
 			if err != nil {
 				return err
 			}

@@ -67,7 +67,7 @@ func sshCommand(c *client.Client) *cobra.Command {
 }
 
 // visitHost parses [ENVIRONMENT] [SERVICE], where the environment may be an SSH hostname. If proxy is true, it ignores the project in the
-// working directory, because OpenSSH runs its ProxyCommand in any directory.
+// working directory, because OpenSSH runs its ProxyCommand in any directory. It does not warn of an expiry, because the ProxyCommand does.
 func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string, proxy bool) (*visit, error) {
 	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
 		host := sshconfig.HostOf(args[0])
@@ -75,7 +75,11 @@ func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string,
 		if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
 			ch.Service, host, _ = strings.Cut(host, ".")
 		}
-		return ch.find(cmd.Context(), c, environmentOfHost(host), cmd.ErrOrStderr())
+		env, err := c.Environment(cmd.Context(), environmentOfHost(host))
+		if err != nil {
+			return nil, err
+		}
+		return ch.visitOf(c, env, cmd.ErrOrStderr())
 	}
 	s, err := subjectOf(cmd, c, &project.Files{}, args)
 	if err := cmp.Or(err, oneService(cmd, s)); err != nil {
@@ -101,6 +105,7 @@ func (v *visit) host(suffix string) string {
 
 // proxy implements ssh's ProxyCommand. Its standard error is a terminal when a user runs ssh interactively.
 func (v *visit) proxy(cmd *cobra.Command) error {
+	v.Client.WarnOfExpiry(cmd.Context(), v.Env)
 	last := contactWith(v.Env)
 	if asleep(v.Env) && !terminal.Is(v.Progress) && last.reconnects(v.Env.Status.Schedule.Since.Time, time.Now()) {
 		last.note(time.Now())

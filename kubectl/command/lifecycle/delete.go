@@ -48,7 +48,7 @@ func (o *Delete) Run(ctx context.Context) error {
 		return err
 	}
 	for _, e := range all {
-		o.Caller.Announce(ctx, o.Err, e)
+		o.Caller.AnnouncePerson(ctx, o.Err, e)
 	}
 	if err := o.confirm(ctx, all); err != nil {
 		return err

@@ -73,10 +73,20 @@ func (r *inputReader) target(ctx context.Context, p *project.Project) (*steading
 		return target.ForSecrets(ctx, r.Caller, r.Err)
 	}
 	e, err := target.ToChange(ctx, r.Caller)
-	if err == nil {
-		r.Caller.Announce(ctx, r.Err, e)
+	if err != nil {
+		return e, err
 	}
-	return e, err
+	r.Caller.AnnouncePerson(ctx, r.Err, e)
+	if !r.setsExpiry(e) {
+		r.Caller.WarnOfExpiry(ctx, e)
+	}
+	return e, nil
+}
+
+// setsExpiry reports whether this run changes when the environment expires, as every job of a preview does.
+func (f *Flags) setsExpiry(stored *steading.Environment) bool {
+	after := steading.Period(f.Settings.ExpireAfter)
+	return f.InCI || after != "" && after.Duration() != stored.Spec.ExpireAfter.Duration()
 }
 
 // bind configures how the project's bind mounts are translated for this environment.
