@@ -16,7 +16,7 @@ var equivalents = []struct {
 	{regexp.MustCompile(`waiting for kubectl steading run(?: to finish)?`), "on hold until you call restart_service, or until your user's one-off command exits"},
 }
 
-var kubectlCommand = regexp.MustCompile(`kubectl (steading|annotate|create|delete|edit|exec|get) `)
+var kubectlCommand = regexp.MustCompile(`kubectl (steading|annotate|create|delete|edit|exec|get|patch) `)
 
 // adaptAdvice replaces the kubectl commands in a message with tools. It assigns a command for which there is no tool to the user.
 func adaptAdvice(message string) string {

@@ -176,6 +176,7 @@ func (s *Server) awaitNew(ctx context.Context, e *steading.Environment) (environ
 func (s *Server) submit(ctx context.Context, e *steading.Environment) error {
 	s.creating.Lock()
 	defer s.creating.Unlock()
+	s.deleteExpired(ctx, e)
 	if err := s.checkLimit(ctx, 1); err != nil {
 		return err
 	}
@@ -199,13 +200,32 @@ func (s *Server) submit(ctx context.Context, e *steading.Environment) error {
 	return nil
 }
 
-// checkLimit returns an error if the coding agent's environments and the given number of further ones exceed its limit.
+// deleteExpired deletes the coding agent's expired claims, which have no data. It keeps those that the user has named, and the source of
+// the new environment. It ignores errors, such as for a protected claim, because an expired claim counts toward no limit.
+func (s *Server) deleteExpired(ctx context.Context, next *steading.Environment) {
+	own, _ := s.own(ctx)
+	for _, e := range own {
+		isSource := next.Spec.From != nil && next.Spec.From.Environment == e.Name && next.Namespace == e.Namespace
+		switch {
+		case e.Status.Phase != steading.EnvironmentExpired, s.reach.isNamed(e), isSource:
+		case client.NameOf(e) == client.NameOf(next): // Wait for the deletion, which frees the name.
+			_, _ = s.remove(ctx, e)
+		default:
+			_ = s.caller.DeleteEnvironment(ctx, e, client.DeleteOptions{})
+		}
+	}
+}
+
+// checkLimit returns an error if the coding agent's environments and the given number of further ones exceed its limit. As in admission,
+// environments that have expired or are being deleted do not count.
 func (s *Server) checkLimit(ctx context.Context, further int) error {
 	own, err := s.own(ctx)
 	if err != nil {
 		return err
 	}
-	own = slices.DeleteFunc(own, func(e *steading.Environment) bool { return e.DeletionTimestamp != nil })
+	own = slices.DeleteFunc(own, func(e *steading.Environment) bool {
+		return e.DeletionTimestamp != nil || e.Status.Schedule.Is(steading.ScheduleExpired)
+	})
 	if len(own)+further <= s.MaxEnvironments {
 		return nil
 	}

@@ -204,7 +204,7 @@ func (s *Server) await(ctx context.Context, e *steading.Environment, succeeded, 
 func never(*trace.Chain) bool { return false }
 
 func (s *Server) delete(ctx context.Context, in target) (environment, error) {
-	e, err := s.find(ctx, in.Environment)
+	e, err := s.lookUp(ctx, in.Environment)
 	if err != nil {
 		return environment{}, err
 	}

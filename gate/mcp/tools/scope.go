@@ -94,9 +94,18 @@ func (s *Server) reachable(ctx context.Context) ([]*steading.Environment, error)
 	return all, nil
 }
 
-// find returns an environment that the coding agent may use. It compares name only with the reachable environments and never queries the
-// API server for it, so errors reveal nothing about other environments.
+// find is like [Server.lookUp], and adds a warning to the call's result if the environment expires soon.
 func (s *Server) find(ctx context.Context, name string) (*steading.Environment, error) {
+	e, err := s.lookUp(ctx, name)
+	if err == nil {
+		s.caller.WarnOfExpiry(ctx, e)
+	}
+	return e, err
+}
+
+// lookUp returns an environment that the coding agent may use. It compares name only with the reachable environments and never queries the
+// API server for it, so errors reveal nothing about other environments.
+func (s *Server) lookUp(ctx context.Context, name string) (*steading.Environment, error) {
 	all, err := s.reachable(ctx)
 	if err != nil {
 		return nil, err

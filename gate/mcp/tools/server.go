@@ -2,7 +2,7 @@
 // on standard input and output, and package gate/mcp serves them in the login service.
 //
 // The tools act with the caller's own permissions, and only on environments that the agent created or that its user named: every tool finds
-// its environment with [Server.find]. Commands and their output are kept in the environment, by package background.
+// its environment with [Server.lookUp]. Commands and their output are kept in the environment, by package background.
 package tools
 
 import (
