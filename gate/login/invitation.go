@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/login/session"
 	"github.com/steading-dev/steading/gate/signinproto"
@@ -36,6 +37,15 @@ func (l *Login) invitation(code string) (*v1alpha1.Account, error) {
 	default:
 		return a, nil
 	}
+}
+
+// expiryWarning returns a warning if a code belongs to a CI invitation that expires soon, and "" otherwise.
+func (l *Login) expiryWarning(code string, tenants []string) string {
+	a := l.platform.Invited(ticket.Digest(code))
+	if a == nil {
+		return ""
+	}
+	return credentialcheck.ExpiryWarning(a, tenants, time.Now())
 }
 
 // accept redeems an invitation. It obtains the API token before it marks the invitation as accepted, so that a failure leaves the

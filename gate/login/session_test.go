@@ -294,6 +294,20 @@ func TestAnInvitationForCIWorksUntilItExpires(t *testing.T) {
 	w.ask(signinproto.TokenPath, session, "has expired")
 }
 
+func TestCIIsWarnedInTheLastThirtyDaysOfItsInvitation(t *testing.T) {
+	const day = 24 * time.Hour
+	for _, tc := range []struct {
+		left       time.Duration
+		ci, warned bool
+	}{{29 * day, true, true}, {31 * day, true, false}, {day, false, false}} {
+		w := newWorld(t, withoutProvider)
+		got := w.ask(signinproto.BeginPath, signinproto.Request{Invitation: w.team.invite(ada, tc.left, tc.ci)}, "").Warning
+		if strings.HasSuffix(got, "kubectl steading invite "+ada+" --ci --replace --tenant acme") != tc.warned || !tc.warned && got != "" {
+			t.Errorf("%+v: got %q", tc, got)
+		}
+	}
+}
+
 func TestInvitedBrowserOpensURLsAndSignsInTheCLI(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	link := signinproto.InvitationLink(w.login, w.team.invite(ada, time.Hour, false))

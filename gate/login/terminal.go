@@ -116,6 +116,9 @@ func (l *Login) begin(ctx context.Context, q signinproto.Request, a *signinproto
 	a.Grant = g
 	a.Invited = s.Invited()
 	a.Tenants, _ = l.platform.Tenants(s.User, s.Groups)
+	if q.Invitation != "" {
+		a.Warning = l.expiryWarning(q.Invitation, a.Tenants)
+	}
 	l.signIns.ok.Inc()
 	l.log.Info("User signed in from a terminal", "user", s.User)
 	return nil

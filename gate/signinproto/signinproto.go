@@ -94,6 +94,8 @@ type Answer struct {
 	Tenants []string `json:"tenants,omitempty"`
 	// Invited is true for an invited user, who has no identity provider at which to sign in again.
 	Invited bool `json:"invited,omitempty"`
+	// Warning is a message for the user of a new session, such as that the invitation expires soon.
+	Warning string `json:"warning,omitempty"`
 	// Link signs a browser in.
 	Link    string     `json:"link,omitempty"`
 	Agent   AgentToken `json:"agent,omitzero"`

@@ -3,12 +3,16 @@ package invite
 import (
 	"context"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/kubectl/command/login"
 )
 
 // accountOf returns a user's Account, or nil.
@@ -24,4 +28,21 @@ func create(ctx context.Context, c *client.Client, spec v1alpha1.AccountSpec) er
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.AccountKind},
 		ObjectMeta: metav1.ObjectMeta{Name: names.Account(spec.User)}, Spec: spec,
 	})
+}
+
+// ExpiryWarnings returns a warning with the remedy for each CI invitation that expires soon or has expired. It ignores a user
+// without a role, whose invitation gives no access.
+func ExpiryWarnings(all []v1alpha1.Account, tenants []steading.Tenant, now time.Time) (warnings []string) {
+	for i := range all {
+		var joined []string
+		for j := range tenants {
+			if login.RoleIn(&tenants[j].Spec, all[i].Spec.User, nil) != "" {
+				joined = append(joined, tenants[j].Name)
+			}
+		}
+		if warning := credentialcheck.ExpiryWarning(&all[i], joined, now); warning != "" && len(joined) > 0 {
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
 }

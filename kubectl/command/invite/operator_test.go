@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/mattn/go-shellwords"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
@@ -88,7 +89,11 @@ func (o *operator) want(line string, succeeds bool, phrase string) {
 	o.Helper()
 	var out bytes.Buffer
 	cmd := Command(client.For(&rest.Config{Host: o.url}, ""))
-	cmd.SetArgs(strings.Fields(line))
+	args, err := shellwords.Parse(line)
+	if err != nil {
+		o.Fatal(err)
+	}
+	cmd.SetArgs(args)
 	cmd.SetOut(&out)
 	cmd.SetErr(&out)
 	cmd.SilenceUsage = true
@@ -114,6 +119,27 @@ func TestCIInvitationIsLimitedToOneTenant(t *testing.T) {
 	o.want("ada --tenant acme --role owner", true, "owner of acme")
 	o.want("ada --tenant globex --ci --multi-tenant", false, "is an owner of acme, and CI must not be an owner")
 	o.want("ada --tenant globex --multi-tenant", false, "only to CI")
+}
+
+func TestTheCommandInTheExpiryWarningRenewsTheInvitation(t *testing.T) {
+	for name, tenants := range map[string][]string{"previews": {"globex"}, "shared": {"acme", "globex"}, "o'neil;$(ci)": {"acme"}} {
+		o := newOperator(t)
+		warnings := func(after time.Duration) []string {
+			return ExpiryWarnings([]v1alpha1.Account{*o.account(name)}, []steading.Tenant{*o.tenants["acme"], *o.tenants["globex"]}, time.Now().Add(after))
+		}
+		for _, tenant := range tenants {
+			o.want(`"`+name+`" --ci --multi-tenant --expire-after 3d --tenant `+tenant, true, "Invited")
+		}
+		o.account(name).Status.AcceptedAt = new(metav1.Now())
+		if got := warnings(4 * 24 * time.Hour); len(got) != 1 || !strings.Contains(got[0], " expired at ") {
+			t.Errorf("after the expiry, the warnings are %q", got)
+		}
+		_, arguments, _ := strings.Cut(strings.Join(warnings(0), ""), "kubectl steading invite ")
+		o.want(arguments, true, "Store this link as the CI secret")
+		if got := warnings(300 * 24 * time.Hour); len(got) > 0 || len(o.accounts) != 1 {
+			t.Errorf("after invite %s, there are %d Accounts and the warnings %q", arguments, len(o.accounts), got)
+		}
+	}
 }
 
 func TestANameThatDiffersOnlyInCaseIsRefused(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/steading-dev/steading/gate/signinproto"
@@ -20,8 +21,8 @@ type Job struct {
 	session *credential.Memory
 }
 
-// BeginJob signs in with the link of an invitation. The caller has to call [Job.End].
-func BeginJob(ctx context.Context, link string) (*Job, error) {
+// BeginJob signs in with the link of an invitation. The caller has to call [Job.End]. Warnings go to stderr.
+func BeginJob(ctx context.Context, link string, stderr io.Writer) (*Job, error) {
 	to, err := parseAddress(link)
 	if err != nil {
 		return nil, err
@@ -37,6 +38,7 @@ func BeginJob(ctx context.Context, link string) (*Job, error) {
 	if err != nil {
 		return nil, err
 	}
+	printWarning(stderr, answer)
 	session := credential.InMemory(login, answer)
 	j := &Job{Caller: client.SignedIn(platform, session.Grant), session: session}
 	awaitRoles(ctx, j.Caller, answer.Tenants)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/url"
 	"regexp"
 	"slices"
@@ -71,6 +72,7 @@ func (o *Login) Run(ctx context.Context) error {
 		awaitRoles(ctx, o.Caller.InContext(s.Context), answer.Tenants)
 	}
 	terminal.Sayf(o.Out, "Signed in as %s. The current context is now %s.", s.Grant.User, s.Context)
+	printWarning(o.Err, answer)
 	if s.Previous != "" {
 		terminal.Sayf(o.Err, "To switch back: kubectl config use-context %s", s.Previous)
 	}
@@ -78,6 +80,12 @@ func (o *Login) Run(ctx context.Context) error {
 		terminal.Say(o.Err, "To sign in your browser too: kubectl steading login --link")
 	}
 	return nil
+}
+
+func printWarning(stderr io.Writer, answer signinproto.Answer) {
+	if answer.Warning != "" {
+		terminal.Say(stderr, "Warning: "+answer.Warning)
+	}
 }
 
 // awaitRoles waits until a newly added user has permissions in the given tenants. It ignores errors: the session is already stored, and the

@@ -46,6 +46,8 @@ type laptop struct {
 	revoked string
 	// refusals is the number of upcoming access reviews that the fake API server will deny.
 	refusals int
+	// warning is part of each response of the login service.
+	warning string
 }
 
 var quiet = terminal.Streams{Out: io.Discard, Err: io.Discard}
@@ -109,7 +111,7 @@ func (l *laptop) serveSession(w http.ResponseWriter, r *http.Request) {
 	l.answered++
 	l.write(w, signinproto.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signinproto.Grant{
 		User: "login:ada", Groups: l.groups, Token: fmt.Sprint("token-", l.answered), Impersonates: true, Seconds: 600,
-	}})
+	}, Warning: l.warning})
 }
 
 func (l *laptop) write(w io.Writer, answer any) {
@@ -189,6 +191,17 @@ func TestLogoutKeepsASessionThatItCannotRevoke(t *testing.T) {
 	_, err := file.Read()
 	l.check(err)
 	l.check((&Logout{Streams: quiet, Caller: l.caller(), Force: true}).Run(t.Context()))
+}
+
+func TestLoginPrintsTheServicesWarningOnStandardError(t *testing.T) {
+	l := newLaptop(t)
+	l.warning = "the invitation expires"
+	var stderr strings.Builder
+	o := &Login{Streams: terminal.Streams{Out: io.Discard, Err: &stderr}, Caller: l.caller(), Address: signinproto.InvitationLink(l.address(), "right")}
+	l.check(o.Run(t.Context()))
+	if !strings.Contains(stderr.String(), "Warning: the invitation expires\n") {
+		t.Errorf("got %q", &stderr)
+	}
 }
 
 func TestACodeCanBePasted(t *testing.T) {

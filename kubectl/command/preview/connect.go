@@ -16,7 +16,7 @@ func (o *Options) connect(ctx context.Context) (*client.Client, error) {
 	if o.connected != nil {
 		return o.connected, nil
 	}
-	job, err := login.BeginJob(ctx, o.Invitation)
+	job, err := login.BeginJob(ctx, o.Invitation, o.Err)
 	if err != nil {
 		return nil, err
 	}

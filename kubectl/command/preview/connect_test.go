@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
-func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
+func TestAJobPrintsTheLoginsWarningAndSignsOutWhenCancelled(t *testing.T) {
 	home := t.TempDir()
 	for _, variable := range []string{"HOME", "XDG_CONFIG_HOME", "AppData"} {
 		t.Setenv(variable, home)
@@ -35,7 +35,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 		if q := (signinproto.Request{}); json.NewDecoder(r.Body).Decode(&q) == nil {
 			calls = append(calls, r.URL.Path+" "+q.Invitation+q.Session)
 			grant := signinproto.Grant{User: "login:ci", Token: r.URL.Path, Session: "ID", Impersonates: true, Seconds: 600}
-			answer = signinproto.Answer{Session: "from " + r.URL.Path, Invited: true, Grant: grant}
+			answer = signinproto.Answer{Session: "from " + r.URL.Path, Invited: true, Grant: grant, Warning: "the invitation expires"}
 		}
 		if err := json.NewEncoder(w).Encode(answer); err != nil {
 			t.Error(err)
@@ -44,7 +44,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 	defer login.Close()
 
 	var log bytes.Buffer
-	o := &Options{Streams: terminal.Streams{Out: &log, Err: &log}, scratch: t.TempDir()}
+	o := &Options{Streams: terminal.Streams{Out: io.Discard, Err: &log}, scratch: t.TempDir()}
 	o.Invitation = signinproto.InvitationLink("http://localhost"+login.URL[len("http://127.0.0.1"):], "code")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -63,7 +63,7 @@ func TestACancelledJobSignsOutAndLeavesNoFile(t *testing.T) {
 	cancel()
 	o.cleanUp()
 	want := []string{signinproto.BeginPath + " code", signinproto.TokenPath + " from " + signinproto.BeginPath, signinproto.EndPath + " from " + signinproto.TokenPath}
-	if !slices.Equal(calls, want) || log.Len() > 0 {
+	if !slices.Equal(calls, want) || log.String() != "Warning: the invitation expires\n" {
 		t.Errorf("the login got %q, want %q. The job printed %q", calls, want, &log)
 	}
 }
