@@ -87,6 +87,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 		{"Gate", at.withSettings(at.checkGate)}, {"Login", at.withSettings(at.checkLogin)}, {"Registries", at.withSettings(at.checkRegistries)},
 		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
 		{"Contexts", at.checkContexts},
+		{"Expiry", at.checkExpiry},
 	}
 	if len(only) > 0 {
 		all = slices.DeleteFunc(all, func(q namedCheck) bool { return !slices.Contains(only, q.name) })
