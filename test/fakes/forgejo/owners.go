@@ -69,6 +69,24 @@ func (s *Server) addOwner(o *owner) error {
 	return nil
 }
 
+// RenameOrganization renames an organization. The organization keeps its runners and jobs, and its former name redirects to the new one.
+func (s *Server) RenameOrganization(from, to string) error {
+	defer s.lock()()
+	o := s.owners[from]
+	if o == nil || !o.org || s.owners[to] != nil {
+		return fmt.Errorf("there is no organization %q, or the name %q is taken", from, to)
+	}
+	delete(s.owners, from)
+	o.name = to
+	s.owners[to], s.renamed[from] = o, o
+	repos := map[string]*repo{}
+	for _, r := range s.repos {
+		repos[r.fullName()] = r
+	}
+	s.repos = repos
+	return nil
+}
+
 // AddRepository adds a repository of a user or an organization. A private repository is hidden from other users.
 func (s *Server) AddRepository(owner, name string, private bool) error {
 	defer s.lock()()

@@ -96,9 +96,13 @@ func (s *Server) authorize(c *scoped, group string) *answer {
 }
 
 func (s *Server) authorizeOrganization(c *scoped, u *owner) *answer {
-	o := s.owners[c.PathValue("org")]
+	name := c.PathValue("org")
+	o := s.owners[name]
 	var a answer
 	switch {
+	case o == nil && s.renamed[name] != nil:
+		location := strings.Replace(c.URL.RequestURI(), "/orgs/"+name, "/orgs/"+s.renamed[name].name, 1)
+		a = answer{status: http.StatusTemporaryRedirect, header: http.Header{"Location": {location}}}
 	case o == nil || !o.org:
 		a = notFound(c.Request)
 	case !u.admin && !slices.Contains(o.by, u.name):

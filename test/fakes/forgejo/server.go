@@ -51,10 +51,12 @@ type Server struct {
 	timeouts Timeouts
 	perPage  int
 
-	lastID  int64 // Shared by all objects with an ID.
-	again   int64 // An ID that will be assigned a second time.
-	owners  map[string]*owner
-	repos   map[string]*repo
+	lastID int64 // Shared by all objects with an ID.
+	again  int64 // An ID that will be assigned a second time.
+	owners map[string]*owner
+	repos  map[string]*repo
+	// renamed maps the former names of organizations to the organizations.
+	renamed map[string]*owner
 	tokens  map[string]*token
 	jobs    []*job
 	tasks   map[int64]*task
@@ -72,7 +74,7 @@ func New(o Options) *Server {
 	s := &Server{
 		mux: http.NewServeMux(), clock: o.Clock, version: cmp.Or(o.Version, DefaultVersion), timeouts: o.Timeouts, perPage: cmp.Or(o.MaxResponseItems, 50),
 		owners: map[string]*owner{}, repos: map[string]*repo{}, tokens: map[string]*token{}, tasks: map[int64]*task{},
-		calls: map[Route]int{}, tasksVersion: 1,
+		renamed: map[string]*owner{}, calls: map[Route]int{}, tasksVersion: 1,
 	}
 	s.timeouts.setDefaults()
 	if s.clock == nil {

@@ -50,6 +50,8 @@ type Options struct {
 	Timeout time.Duration
 	// FetchInterval is the time between two fetches. Default: [FetchInterval].
 	FetchInterval time.Duration
+	// FetchTimeout is how long a fetch waits for its response. Default: five seconds.
+	FetchTimeout time.Duration
 	// ReportInterval is the time between two reports on a task. Default: [ReportInterval].
 	ReportInterval time.Duration
 	// RetryDelay is the delay before the final report is retried. It doubles each time. Default: [RetryDelay].
@@ -68,12 +70,13 @@ type Options struct {
 	Client *http.Client
 }
 
-// Configure applies a config file. The fake supports only the settings runner.timeout and runner.report_retry.
+// Configure applies a config file. The fake supports only the settings runner.timeout, runner.fetch_timeout and runner.report_retry.
 func (o *Options) Configure(file []byte) error {
 	var c struct {
 		Runner struct {
-			Timeout     metav1.Duration `json:"timeout"`
-			ReportRetry struct {
+			Timeout      metav1.Duration `json:"timeout"`
+			FetchTimeout metav1.Duration `json:"fetch_timeout"`
+			ReportRetry  struct {
 				MaxRetries int             `json:"max_retries"`
 				MaxDelay   metav1.Duration `json:"max_delay"`
 			} `json:"report_retry"`
@@ -81,6 +84,7 @@ func (o *Options) Configure(file []byte) error {
 	}
 	err := yaml.UnmarshalStrict(file, &c)
 	o.Timeout = c.Runner.Timeout.Duration
+	o.FetchTimeout = c.Runner.FetchTimeout.Duration
 	o.MaxReports = c.Runner.ReportRetry.MaxRetries
 	o.MaxRetryDelay = c.Runner.ReportRetry.MaxDelay.Duration
 	return err
@@ -89,6 +93,7 @@ func (o *Options) Configure(file []byte) error {
 func (o *Options) setDefaults() {
 	o.Timeout = cmp.Or(o.Timeout, jobTimeout)
 	o.FetchInterval = cmp.Or(o.FetchInterval, FetchInterval)
+	o.FetchTimeout = cmp.Or(o.FetchTimeout, fetchTimeout)
 	o.ReportInterval = cmp.Or(o.ReportInterval, ReportInterval)
 	o.RetryDelay = cmp.Or(o.RetryDelay, RetryDelay)
 	o.MaxReports = cmp.Or(o.MaxReports, maxReports)

@@ -91,7 +91,7 @@ func (r *runner) poll(ctx context.Context) (*wire.Task, error) {
 }
 
 func (r *runner) fetch(ctx context.Context) (*wire.Task, error) {
-	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	ctx, cancel := context.WithTimeout(ctx, r.FetchTimeout)
 	defer cancel()
 	if r.Handle != "" {
 		res, err := call[wire.FetchSingleTaskRequest, wire.FetchSingleTaskResponse](ctx, r, "FetchSingleTask", wire.FetchSingleTaskRequest{Handle: r.Handle})
