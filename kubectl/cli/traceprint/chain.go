@@ -33,9 +33,13 @@ func Status(s *terminal.Screen, c *trace.Chain) {
 
 // Why shows only the parts that lead to the cause.
 func Why(s *terminal.Screen, c *trace.Chain) {
-	if c.Cause == nil {
+	switch {
+	case c.Cause == nil && c.Kind == steading.RunnerPoolKind && c.State == trace.Good && c.Message != "":
+		// A pool stays ready while its runners cannot start or its jobs wait, and reports that only in its message.
+		s.Paragraph(fmt.Sprintf("%s %s is %s, but needs attention.", trace.Waiting.Mark(), c.Title(), c.Phase))
+	case c.Cause == nil:
 		s.Paragraph(fmt.Sprintf("%s %s is %s. Nothing is wrong.", c.State.Mark(), c.Title(), c.Phase))
-	} else {
+	default:
 		root := nested(c.Cause.Path)
 		root.Reason += refusedChange(c)
 		s.Block(terminal.Cut, inUserTerms(c, tree(root, "", "", c.Cause)))
