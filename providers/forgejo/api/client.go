@@ -62,6 +62,9 @@ const (
 	OperationRegister   = "register"
 	OperationDeregister = "deregister"
 	OperationUser       = "user"
+	OperationWorkflow   = "workflow"
+	OperationWithdraw   = "withdraw"
+	OperationFail       = "fail"
 
 	OperationRegistrationToken = "registration_token"
 )
@@ -153,11 +156,13 @@ type call struct {
 	method    string
 	path      string // Below /api/v1, query included.
 	procedure string // A procedure of the runner protocol, used instead of path.
-	body      any
-	want      int      // The expected status.
-	most      int64    // The response's size limit. Defaults to maxResponse.
-	account   *Account // Charged for a list. Nil for small responses.
-	decode    func([]byte) error
+	// as is the runner that calls the procedure. Nil means that the call is authenticated with the client's token.
+	as      *Registration
+	body    any
+	want    int      // The expected status.
+	most    int64    // The response's size limit. Defaults to maxResponse.
+	account *Account // Charged for a list. Nil for small responses.
+	decode  func([]byte) error
 }
 
 func (c *Client) do(ctx context.Context, k call) error {
@@ -239,7 +244,12 @@ func (c *Client) request(ctx context.Context, k call) (*http.Request, context.Ca
 		cancel()
 		return nil, nil, err
 	}
-	req.Header.Set("Authorization", "token "+c.token)
+	if k.as != nil {
+		req.Header.Set("X-Runner-Uuid", k.as.UUID)
+		req.Header.Set("X-Runner-Token", k.as.Token)
+	} else {
+		req.Header.Set("Authorization", "token "+c.token)
+	}
 	req.Header.Set("Accept", "application/json")
 	req.Header.Set("User-Agent", "steading-provider-forgejo")
 	if body != nil {

@@ -44,6 +44,16 @@ type giteaJob struct {
 	Labels   Labels `json:"labels"`
 	Status   string `json:"status"`
 	RunnerID int64  `json:"runner_id"`
+	URL      string `json:"url"`
+	Commit   string `json:"head_sha"`
+}
+
+func (j giteaJob) job(status JobStatus) Job {
+	out := Job{ID: j.ID, RunID: j.RunID, Name: j.Name, RunsOn: j.Labels, Status: status, RunnerID: j.RunnerID}
+	if len(j.Labels) == 0 {
+		out.Call = &WorkflowCall{Repository: repositoryOf(j.URL), Commit: j.Commit}
+	}
+	return out
 }
 
 func (j giteaJob) valid() error { return Job{ID: j.ID, Status: JobStatus(j.Status)}.valid() }
@@ -60,7 +70,7 @@ func (g gitea) jobs(ctx context.Context, c *Client, labels []string, a *Account)
 		status, known := giteaStatuses[j.Status]
 		foreign := labels != nil && slices.ContainsFunc(j.Labels, func(l string) bool { return !slices.Contains(labels, l) })
 		if known && !foreign {
-			jobs = append(jobs, Job{ID: j.ID, RunID: j.RunID, Name: j.Name, RunsOn: j.Labels, Status: status, RunnerID: j.RunnerID})
+			jobs = append(jobs, j.job(status))
 		}
 	}
 	return jobs, err

@@ -101,6 +101,8 @@ type Job struct {
 	Status  JobStatus `json:"status"`
 	// RunnerID is the runner of a running job, or 0 if the server does not report it. It is more reliable than that runner's status.
 	RunnerID int64 `json:"-"`
+	// Call is set for a Gitea job without labels, which the server gives to any runner. Such a job calls a reusable workflow.
+	Call *WorkflowCall `json:"-"`
 }
 
 func (j Job) valid() error {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
@@ -20,6 +21,7 @@ type connector struct {
 	servers  Servers
 	children children
 	memories *memories
+	logs     *taskLogs
 	// letGoAfter is how long deregistration is tried when a runner is deleted.
 	letGoAfter time.Duration
 }
@@ -31,24 +33,39 @@ func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (fra
 
 // session returns a session with the runner's server. It prefers the pool's current token and CA, because the ones that the runner was
 // created with may have been revoked. That applies only while the pool successfully polls the same server and scope.
-func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (Server, error) {
-	p := mg.Spec.ForProvider
-	way := p.Config.Forge()
-	pool := &v1alpha1.Runner{}
-	err := c.children.cached.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: p.Pool.Name}, pool)
-	if client.IgnoreNotFound(err) != nil {
-		return nil, errors.Wrapf(err, "cannot read the pool %s", p.Pool.Name)
+func (e *external) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (Server, error) {
+	way := e.forge(mg)
+	now, err := e.polled(ctx, mg)
+	if err != nil {
+		return nil, err
 	}
-	now := pool.Spec.ForProvider.Settings.Forge()
-	if pool.UID == p.Pool.UID && watches(pool) && serverpoll.Same(now, way) {
-		way = now
+	if now != nil && serverpoll.Same(*now, way) {
+		way = *now
 	}
-	s, err := c.servers.Session(ctx, way, p.Claim.Namespace)
+	s, err := e.servers.Session(ctx, way, mg.Spec.ForProvider.Claim.Namespace)
 	if err != nil {
 		return nil, err
 	}
 	return s, checkTokenUser(ctx, s, mg)
 }
+
+// forge returns the server and scope of the runner's registration.
+func (e *external) forge(mg *v1alpha1.RunnerInstance) steading.Forge {
+	return ptr.Deref(e.memory.moved, mg.Spec.ForProvider.Config.Forge())
+}
+
+// polled returns the server and scope that the runner's pool polls successfully with its current settings, or nil.
+func (e *external) polled(ctx context.Context, mg *v1alpha1.RunnerInstance) (*steading.Forge, error) {
+	ref, pool := mg.Spec.ForProvider.Pool, &v1alpha1.Runner{}
+	err := e.children.cached.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: ref.Name}, pool)
+	if err != nil || pool.UID != ref.UID || !watches(pool) {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the pool %s", ref.Name)
+	}
+	return new(pool.Spec.ForProvider.Settings.Forge()), nil
+}
+
+// errOtherUser means that the pool's token cannot see the runner.
+var errOtherUser = errors.New("use a token of that user")
 
 // checkTokenUser returns an error if the runner is in a user's scope and the token belongs to another user, who cannot see the runner.
 func checkTokenUser(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
@@ -60,7 +77,7 @@ func checkTokenUser(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) 
 	if err != nil || id == 0 || id == r.OwnerID {
 		return err
 	}
-	return errors.Errorf("the token belongs to user %d, but the runner is registered for user %d: use a token of that user", id, r.OwnerID)
+	return errors.Wrapf(errOtherUser, "the token belongs to user %d, but the runner is registered for user %d", id, r.OwnerID)
 }
 
 // watches reports whether a pool polls its server successfully with its current settings.

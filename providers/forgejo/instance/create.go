@@ -65,8 +65,13 @@ func (e *external) attempt(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 // noteTime stores the current time in an annotation of the RunnerInstance. The update fails if mg is stale, which prevents a runner from
 // being created twice.
 func (e *external) noteTime(ctx context.Context, mg *v1alpha1.RunnerInstance, annotate func(metav1.Object, time.Time)) error {
-	status := mg.Status.DeepCopy()
 	annotate(mg, e.o.Clock.Now())
+	return e.updateMetadata(ctx, mg)
+}
+
+// updateMetadata writes mg's metadata, and keeps the changes to its status that are not written yet.
+func (e *external) updateMetadata(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
+	status := mg.Status.DeepCopy()
 	err := e.children.client.Update(ctx, mg)
 	mg.Status = *status // Restore the status, which Update replaced with the stored one.
 	return err
@@ -129,7 +134,7 @@ func (e *external) known(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool
 // by the mark in its description (see markOf).
 func (e *external) deregisterOld(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	if mg.Status.AtProvider.Registration != nil {
-		return deregisterIfSame(ctx, s, mg)
+		return e.deregisterIfSame(ctx, s, mg)
 	}
 	if !e.attempted {
 		return nil

@@ -68,7 +68,8 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	if err := e.recordUsage(ctx, mg, mg.DeletionTimestamp.Time); err != nil {
 		return framework.Unknown, err
 	}
-	e.letGo(ctx, mg, left)
+	e.reportLeftovers(ctx, mg, left)
+	e.forget(mg)
 	return framework.Missing, nil
 }
 
@@ -100,7 +101,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	e.RequeueAfter(retry)
 	err := errors.Join(
 		e.ignoreIfNamespaceTerminating(ctx, mg, e.children.delete(ctx, mg)),
-		e.ignoreIfNamespaceTerminating(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret)))
+		e.deleteCredentials(ctx, mg))
 	if err != nil || e.awaitReport(ctx, mg) {
 		return err
 	}
@@ -114,8 +115,8 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	return nil
 }
 
-// letGo gives up on cleaning up a runner, and lists its leftovers in an event on the RunnerPool.
-func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left remainder) {
+// reportLeftovers lists the resources that could not be cleaned up in an event on the RunnerPool.
+func (e *external) reportLeftovers(ctx context.Context, mg *v1alpha1.RunnerInstance, left remainder) {
 	p := mg.Spec.ForProvider
 	var what []string
 	if left.child {
@@ -131,7 +132,6 @@ func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left 
 		Type: event.TypeWarning, Reason: reasonLetGo,
 		Message: fmt.Sprintf("runner %s was deleted, but may have left behind: %s. Delete any leftovers manually", mg.Name, strings.Join(what, ", ")),
 	})
-	e.forget(mg)
 }
 
 // registration describes the runner's registration for a message.

@@ -197,9 +197,9 @@ func TestRunnersEndWhenThePoolsJobNamespaceIsDeleted(t *testing.T) {
 		judged bool
 		want   v1alpha1.RunnerReason
 	}{
-		"Pod":    {reason: "its Job went with the namespace", want: v1alpha1.RunnerExited},
+		"Pod":    {reason: "its Job went with the namespace", want: v1alpha1.RunnerEvicted},
 		"Judged": {reason: "what it ran in need not be stopped any more", judged: true, want: v1alpha1.JobCancelled},
-		"VM":     {reason: "its machine went with the namespace", change: []func(*v1alpha1.RunnerInstance){boots}, want: v1alpha1.RunnerExited},
+		"VM":     {reason: "its machine went with the namespace", change: []func(*v1alpha1.RunnerInstance){boots}, want: v1alpha1.RunnerEvicted},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -6,9 +6,12 @@
 // mark in its description. A registration without a stored credential is replaced, because the server returns the token only once.
 //
 // A runner's final result is computed once, by [evidence.evaluate]. The server's runner list alone never determines the result. The
-// controller first reads the single registration, and only the server's own "not found" response counts as gone. An error never leads to a
-// result. Once a runner has a result, it is released: its child is stopped, its credential and registration are deleted, and its run time
-// is recorded. The RunnerInstance and the child stay as history, and need no more work.
+// controller first reads the single registration, and only the server's own "not found" response counts as gone. An error leads to a
+// result only for an orphaned runner, whose pool has moved to another server or scope.
+//
+// Once a runner has a result, it is released: its child is stopped, its credential and registration are deleted, and its run time
+// is recorded. If a Gitea runner's pod was interrupted during a job, the controller reports that job as failed with the runner's credential.
+// The RunnerInstance and the child stay as history, and need no more work.
 //
 // A runner also counts as gone if its ID now belongs to another runner. The provider checks the ServiceAccount, quota and network policies
 // of a job namespace every five minutes. A jobTimeoutSeconds above the default is passed to the runner in a configuration file.

@@ -150,7 +150,7 @@ func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 				must(w.t, w.Delete(w.t.Context(), w.job()))
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted",
+			want: v1alpha1.RunnerEvicted, message: "the runner was interrupted before it was seen running a job: the runner's Job, VirtualMachine or Workload was deleted",
 		},
 		"OthersJob": {
 			reason: "somebody made another Job of its name, which is not its own",
@@ -162,7 +162,7 @@ func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 				must(w.t, w.Create(w.t.Context(), other))
 				w.converge()
 			},
-			want: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted",
+			want: v1alpha1.RunnerEvicted, message: "the runner was interrupted before it was seen running a job: the runner's Job, VirtualMachine or Workload was deleted",
 		},
 		"RunnerLost": {
 			reason: "it died with a job in hand: the server goes on to list it",
@@ -262,6 +262,7 @@ func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 			reason: "others take jobs all the time that it could have taken, for as long as it may have had the last of them",
 			story: func(w *world) {
 				w.ready()
+				w.keepsLabels = true
 				for range 9 {
 					w.clock.Step(12 * time.Minute)
 					w.othersTakeAJob()
@@ -324,6 +325,7 @@ func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 			reason: "it took a job right before it is asked the second time, and the server calls it idle still: the job is its own",
 			story: func(w *world) {
 				w.ready()
+				w.keepsLabels = true
 				w.drain()
 				w.converge()
 				w.connect()
@@ -371,6 +373,7 @@ func TestRunnerResultsForEachSequenceOfEvents(t *testing.T) {
 			reason: "it took a job before it could be drained, and finishes it",
 			story: func(w *world) {
 				w.ready()
+				w.keepsLabels = true
 				w.drain()
 				w.converge()
 				task := w.take()
@@ -550,7 +553,8 @@ func TestNoResultIsRecordedUntilTheServerResponds(t *testing.T) {
 				w.clock.Step(-2 * time.Hour)
 				w.forgejo.UnsetFaults("", "")
 				s.then(w)
-				if st := w.status(); st.Reason != s.want {
+				// Some faults count as an outage, which TestAnExitDuringAnOutageIsNotTheRunnersFault covers.
+				if st := w.status(); st.Reason != s.want && (s.want != v1alpha1.RunnerExited || st.Reason != v1alpha1.ServerUnavailable) {
 					t.Errorf("once it answers: %q, want %q", st.Reason, s.want)
 				}
 			})

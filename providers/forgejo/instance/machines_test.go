@@ -113,11 +113,10 @@ func TestAMachineThatFinishedStaysOff(t *testing.T) {
 	}
 }
 
-// TestACrashedGuestCountsAsRunnerExited covers both a failed and a deleted machine.
+// TestACrashedGuestCountsAsRunnerExited covers both a failed and a vanished instance.
 func TestACrashedGuestCountsAsRunnerExited(t *testing.T) {
 	for name, crash := range map[string]func(*world){
 		"Failed":   func(w *world) { w.guest(kubevirtv1.Failed) },
-		"Deleted":  func(w *world) { must(w.t, w.Delete(w.t.Context(), w.vm())) },
 		"Vanished": func(w *world) { w.vmi = nil },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,6 +5,9 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
 // A memory holds in-process state about a runner that no Kubernetes object records. A restart of the provider resets the timers, which can
@@ -26,6 +29,18 @@ type memory struct {
 	child types.UID
 	// tasks holds the IDs of the Forgejo tasks that were running at the last call of external.free.
 	tasks map[int64]bool
+	// credential is the runner's own credential. It is nil until it is needed.
+	credential *api.Registration
+	// withdrawn is true once the runner's labels were removed on the server.
+	withdrawn bool
+	// reports counts the attempts to report the runner's job as failed. It is maxReports once no further attempt is needed.
+	reports int
+	// outage is true if the server was unavailable when the runner was found to have exited.
+	outage bool
+	// moved is the server and scope in which the registration was found after the runner's own had failed, or nil.
+	moved *steading.Forge
+	// orphaned is when the runner was first found to be orphaned.
+	orphaned time.Time
 }
 
 // memories holds the memory of each RunnerInstance, by UID.

@@ -78,7 +78,15 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	if err != nil {
 		return framework.Unknown, err
 	}
+	if err := e.observeTask(ctx, mg); err != nil {
+		return framework.Unknown, err
+	}
 	v, err := e.determineResult(ctx, mg)
+	if err != nil {
+		v, err = e.resultAfterFailure(ctx, mg, err)
+	} else {
+		e.memory.orphaned = time.Time{}
+	}
 	switch {
 	case err != nil:
 		return framework.Unknown, err
@@ -191,9 +199,12 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 	if err != nil || st.State == v1alpha1.StateGone || v.reason == "" && !unlisted && !e.shouldRetire(mg) {
 		return v, err
 	}
+	e.withdraw(ctx, s, mg) // Withdraw as early as possible: here, or after the read if that is the first to show the runner online.
 	if err := e.readRegistration(ctx, s, mg); err != nil {
+		e.memory.outage = e.memory.outage || errors.Is(err, api.ErrUnavailable) && e.child.Phase == runnerobjects.Ended
 		return runnerResult{}, err
 	}
+	e.withdraw(ctx, s, mg)
 	v, err = e.evaluate(ctx, s, mg)
 	switch {
 	case err == nil && v.reason == v1alpha1.RunnerExited:
@@ -201,14 +212,24 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 	case err != nil, !v.free, st.State == v1alpha1.StateGone:
 		return v, err
 	}
+	return e.retire(ctx, s, mg, v)
+}
+
+// retire deregisters a runner and returns the result v, unless the runner may have a job.
+func (e *external) retire(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v runnerResult) (runnerResult, error) {
+	st := &mg.Status.AtProvider
 	if free, err := e.free(ctx, s, mg); err != nil || !free {
 		return runnerResult{again: idleConfirmation}, err
 	}
 	if v.reason == v1alpha1.Drained {
+		var err error
 		v, err = e.checkTargetJob(ctx, s, mg, v)
 		if err != nil {
 			return v, err
 		}
+	}
+	if e.startedSince(ctx, mg) {
+		return runnerResult{again: soon}, nil
 	}
 	// Deregister before recording the result, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
@@ -216,6 +237,32 @@ func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInsta
 	}
 	st.State = v1alpha1.StateGone
 	return v, nil
+}
+
+// startedSince reports whether the runner has started or received a task during this reconcile. A slow server's responses are too old to
+// show that.
+func (e *external) startedSince(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
+	if e.task(mg) != 0 {
+		return true
+	}
+	if e.child.Phase != runnerobjects.Starting || e.child.Launching {
+		return false
+	}
+	now, err := e.children.state(ctx, mg)
+	return err == nil && (now.Launching || now.Phase == runnerobjects.Running)
+}
+
+// withdraw prevents a runner that should be retired from taking a new job. Deregistering the runner right away would lose a job that it has
+// just taken. After a failure the runner is still retired, but may first take a job.
+func (e *external) withdraw(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) {
+	st := mg.Status.AtProvider
+	if e.memory.withdrawn || !e.shouldRetire(mg) || st.OnlineTime == nil || st.ActiveTime != nil || e.child.Phase != runnerobjects.Running {
+		return
+	}
+	if e.readCredential(ctx, mg) == nil && e.memory.credential != nil && s.Withdraw(ctx, *e.memory.credential) == nil {
+		e.memory.withdrawn = true
+		e.memory.idle = e.o.Clock.Now() // A job that the runner took until now shows within idleConfirmation.
+	}
 }
 
 // shouldRetire reports whether a runner should be retired once it certainly has no job: it is drained, or has waited too long for a job.
@@ -272,6 +319,7 @@ func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstan
 		case j.Status != api.JobRunning:
 		case j.RunnerID != 0:
 			free = free && j.RunnerID != mg.Status.AtProvider.Registration.ID
+		case e.memory.withdrawn: // The runner has been idle for idleConfirmation since it could last take a job.
 		case handle == "" || handle == j.Handle:
 			e.memory.tasks[j.TaskID] = true
 			free = free && before[j.TaskID]
@@ -301,29 +349,43 @@ func (e *external) recordServerState(mg *v1alpha1.RunnerInstance, r api.Runner) 
 
 // evaluate collects the current evidence, and computes the result from it.
 func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (runnerResult, error) {
-	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
-	s := evidence{
-		now: now, created: mg.CreationTimestamp.Time, state: st.State,
-		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain, inPod: p.Config.Pod != nil,
-		goneFor:  since(&e.memory.gone, st.State == v1alpha1.StateGone, now),
-		endedFor: since(&e.memory.ended, e.child.Phase == runnerobjects.Ended || e.child.Phase == runnerobjects.Missing, now),
-		startup:  time.Duration(p.Config.StartupTimeoutSeconds) * time.Second,
-		lifetime: time.Duration(p.Config.JobTimeoutSeconds) * time.Second,
-	}
+	s := e.evidence(mg)
 	s.excused = excused(from, s.startup)
-	if st.ActiveTime != nil {
-		s.job = st.ActiveTime.Time
-	}
-	if !e.memory.idle.IsZero() {
-		s.idleFor = now.Sub(e.memory.idle)
-	}
-	if st.Child != nil && e.child.Phase == runnerobjects.Starting && !s.online {
+	s.outage = e.memory.outage || duringOutage(from, e.child.EndTime)
+	if mg.Status.AtProvider.Child != nil && e.child.Phase == runnerobjects.Starting && !s.online {
 		var err error
 		if s.credentialsLost, err = e.credentialsLost(ctx, mg); err != nil {
 			return runnerResult{}, err
 		}
 	}
 	return s.evaluate(), nil
+}
+
+// evidence returns the evidence that needs no request.
+func (e *external) evidence(mg *v1alpha1.RunnerInstance) evidence {
+	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
+	s := evidence{
+		now: now, created: mg.CreationTimestamp.Time, state: st.State,
+		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain, inPod: p.Config.Pod != nil,
+		exact:    e.memory.withdrawn && p.Config.Gitea != nil,
+		goneFor:  since(&e.memory.gone, st.State == v1alpha1.StateGone, now),
+		endedFor: since(&e.memory.ended, e.child.Phase == runnerobjects.Ended || e.child.Phase == runnerobjects.Missing, now),
+		startup:  time.Duration(p.Config.StartupTimeoutSeconds) * time.Second,
+		lifetime: time.Duration(p.Config.JobTimeoutSeconds) * time.Second,
+	}
+	if st.ActiveTime != nil {
+		s.job = st.ActiveTime.Time
+	}
+	if !e.memory.idle.IsZero() {
+		s.idleFor = now.Sub(e.memory.idle)
+	}
+	return s
+}
+
+// duringOutage reports whether t lies within the last outage that polls have detected.
+func duringOutage(s Server, t time.Time) bool {
+	end, outage := s.Recovered()
+	return outage > 0 && !t.Before(end.Add(-outage)) && !t.After(end)
 }
 
 // recheck is the interval for reading a starting child's Secret and events, neither of which is watched. A watch on Secrets is impossible,
@@ -370,5 +432,6 @@ func (e *external) markReady(mg *v1alpha1.RunnerInstance) {
 // forget stops tracking a runner and drops its memory.
 func (e *external) forget(mg *v1alpha1.RunnerInstance) {
 	e.servers.Untrack(client.ObjectKeyFromObject(mg))
+	e.logs.forget(mg.Name)
 	e.memories.forget(mg.UID)
 }

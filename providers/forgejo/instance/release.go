@@ -61,13 +61,37 @@ func (e *external) deleteCredentialsOnce(ctx context.Context, mg *v1alpha1.Runne
 	if e.memory.spent {
 		return nil
 	}
-	err := e.ignoreIfNamespaceTerminating(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret))
+	err := e.deleteCredentials(ctx, mg)
 	e.memory.spent = err == nil
 	return err
 }
 
-// deregister deletes the runner's registration, unless the server has reported that it is gone.
+func (e *external) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
+	if err := e.keepCredential(ctx, mg); err != nil {
+		return err
+	}
+	return e.ignoreIfNamespaceTerminating(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret))
+}
+
+// deregister deletes the runner's registration. It gives up on the registration of an orphaned runner, and names it in an event.
 func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
+	failure := e.tryToDeregister(ctx, mg)
+	if failure == nil {
+		return nil
+	}
+	switch orphaned, err := e.orphaned(ctx, mg, failure); {
+	case errors.Is(err, errMoved):
+		return e.tryToDeregister(ctx, mg)
+	case !orphaned:
+		return errors.Join(failure, err)
+	}
+	e.reportLeftovers(ctx, mg, remainder{registration: true})
+	mg.Status.AtProvider.State = v1alpha1.StateGone
+	return nil
+}
+
+// tryToDeregister deletes the runner's registration, unless the server has reported that it is gone.
+func (e *external) tryToDeregister(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	if st.State == v1alpha1.StateGone || st.Registration == nil && !e.attempted {
 		return nil
@@ -77,7 +101,7 @@ func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 		return errors.Wrap(err, "cannot deregister the runner")
 	}
 	if st.Registration != nil {
-		err = deregisterIfSame(ctx, s, mg)
+		err = e.deregisterIfSame(ctx, s, mg)
 	} else {
 		err = e.deregisterMarked(ctx, s, mg)
 	}
@@ -88,8 +112,8 @@ func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	return nil
 }
 
-// deregisterIfSame deletes a registration, unless its ID now belongs to another runner.
-func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
+// deregisterIfSame deletes a registration, unless its ID now belongs to another runner. It first reports an interrupted job.
+func (e *external) deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	known := mg.Status.AtProvider.Registration
 	r, err := s.Runner(ctx, known.ID)
 	switch {
@@ -97,6 +121,9 @@ func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance
 		return nil
 	case err != nil:
 		return errors.Wrap(err, "cannot verify that the registration belongs to the runner")
+	}
+	if err := e.failJob(ctx, s, mg); err != nil {
+		return err
 	}
 	return s.Deregister(ctx, known.ID)
 }

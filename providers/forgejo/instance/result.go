@@ -37,6 +37,10 @@ type evidence struct {
 	child          runnerobjects.State
 	// inPod is true if the runner runs in a pod, where its exit is observed within seconds.
 	inPod bool
+	// exact is true if the runner is withdrawn and its server reports each job's runner. One read of the jobs then proves the runner idle.
+	exact bool
+	// outage is true if the runner exited while its server was unavailable.
+	outage bool
 	// credentialsLost means that a starting child's Secret is gone.
 	credentialsLost bool
 	// drain is true if the pool no longer needs the runner.
@@ -90,6 +94,10 @@ func (s evidence) gone() (runnerResult, bool) {
 		return runnerResult{}, false
 	case s.online && s.child.Evicted != "", s.active && s.child.Phase == runnerobjects.Missing:
 		return s.evicted(), true
+	case s.child.OutOfMemory && (s.active || s.child.ExitedZero):
+		return runnerResult{reason: v1alpha1.RunnerLost, message: "the job ran out of memory (OOMKilled): raise the memory limit in the pool's pod template"}, true
+	case s.active && s.endedAtTimeout():
+		return s.timedOut(), true
 	case s.child.ExitedZero, s.active && s.over():
 		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"}, true
 	case !s.over() && s.goneFor < wait:
@@ -104,6 +112,20 @@ func (s evidence) gone() (runnerResult, bool) {
 	default:
 		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("the registration was deleted before the runner connected to the server", s.child.Message)}, true
 	}
+}
+
+// endedAtTimeout reports whether a job whose registration is gone ran until its timeout. The runner enforces the same timeout, and can
+// reach it first, because the job's start is observed up to a few seconds late.
+func (s evidence) endedAtTimeout() bool {
+	end := s.child.EndTime
+	if !s.over() {
+		end = s.now.Add(-s.goneFor)
+	}
+	return end.Sub(s.job) >= s.lifetime-exit
+}
+
+func (s evidence) timedOut() runnerResult {
+	return runnerResult{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("the job ran for longer than jobTimeoutSeconds (%d)", seconds(s.lifetime))}
 }
 
 // exitWait returns how long a runner whose registration is gone gets to exit. If the runner was never seen active, only a clean exit shows
@@ -123,8 +145,15 @@ func (s evidence) over() bool {
 	return s.child.Phase == runnerobjects.Ended || s.child.Phase == runnerobjects.Missing
 }
 
+// started reports whether the runner's process may be running.
+func (s evidence) started() bool { return s.child.Phase == runnerobjects.Running || s.child.Launching }
+
 func (s evidence) evicted() runnerResult {
-	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain("the job was interrupted", cmp.Or(s.child.Evicted, s.ending()))}
+	what := "the job was interrupted"
+	if !s.active {
+		what = "the runner was interrupted before it was seen running a job"
+	}
+	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain(what, cmp.Or(s.child.Evicted, s.ending()))}
 }
 
 // ended evaluates a runner that exited but is still registered, and so reported no job.
@@ -135,7 +164,7 @@ func (s evidence) ended() (runnerResult, bool) {
 	case !s.active && s.drain:
 		return runnerResult{reason: v1alpha1.Drained, message: "the runner was no longer needed and exited without running a job", free: true}, true
 	case !s.active:
-		return runnerResult{reason: v1alpha1.RunnerExited, message: explain("the runner exited without reporting a job", s.ending())}, true
+		return s.endedWithoutJob(), true
 	case s.endedFor < grace:
 		return runnerResult{again: grace - s.endedFor}, true
 	case s.child.Evicted != "", s.child.Phase == runnerobjects.Missing:
@@ -143,6 +172,23 @@ func (s evidence) ended() (runnerResult, bool) {
 	default:
 		return runnerResult{reason: v1alpha1.RunnerLost, message: explain("the runner exited during a job", s.ending())}, true
 	}
+}
+
+// endedWithoutJob evaluates a registered runner that exited before it was seen with a job. Only RunnerExited causes a back-off.
+func (s evidence) endedWithoutJob() runnerResult {
+	cause := s.ending()
+	if !s.online { // A runner that has connected may have had a job, whose secrets its log can contain.
+		cause = explain(cause, s.child.LastLine)
+	}
+	switch {
+	case s.child.OverLimit:
+		cause = s.child.Evicted
+	case s.child.Evicted != "", s.child.Phase == runnerobjects.Missing:
+		return s.evicted()
+	case s.outage:
+		return runnerResult{reason: v1alpha1.ServerUnavailable, message: explain("the runner exited while the server was unavailable", cause)}
+	}
+	return runnerResult{reason: v1alpha1.RunnerExited, message: explain("the runner exited without reporting a job", cause)}
 }
 
 // excused replaces the result with JobGone unless the runner's job is still waiting.
@@ -171,7 +217,7 @@ func (s evidence) tooOld() (runnerResult, bool) {
 	case s.state == "":
 		return runnerResult{}, false
 	case s.active && s.now.Sub(s.job) >= s.lifetime:
-		return runnerResult{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("the job ran for longer than jobTimeoutSeconds (%d)", seconds(s.lifetime))}, true
+		return s.timedOut(), true
 	case s.active, !s.expired(), s.drain && s.idle():
 		return runnerResult{}, false
 	case s.idle(), s.age() >= maxLifetimes*s.lifetime:
@@ -188,10 +234,11 @@ const maxLifetimes = 2
 
 func (s evidence) expired() bool { return s.age() >= s.lifetime }
 
-// idle reports whether a runner that was never seen active certainly has no job: it never connected, or stayed idle for
-// idleConfirmation.
+// idle reports whether a runner that was never seen active has no job, as far as its own state can show. A runner in a pod connects and
+// takes a job right after it starts, which can be before the response of a slow server arrives.
 func (s evidence) idle() bool {
-	return s.state == v1alpha1.StateOffline && !s.online || s.idleFor >= idleConfirmation
+	unconnected := s.state == v1alpha1.StateOffline && !s.online && (!s.inPod || !s.started())
+	return unconnected || s.exact || s.idleFor >= idleConfirmation
 }
 
 // neverStarted evaluates a runner that was rejected, lost its credential or timed out before it connected.

@@ -88,7 +88,50 @@ func TestRunnerResults(t *testing.T) {
 		"ChildDeleted": {
 			reason:   "an operator or a node took it (actions-runner-controller#4203)",
 			evidence: evidence{state: v1alpha1.StateOffline, child: runnerobjects.Gone()},
-			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: the runner's Job, VirtualMachine or Workload was deleted"},
+			want:     runnerResult{reason: v1alpha1.RunnerEvicted, message: "the runner was interrupted before it was seen running a job: the runner's Job, VirtualMachine or Workload was deleted"},
+		},
+		"SpareEvicted": {
+			reason:   "an eviction is not a failure to start",
+			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: runnerobjects.State{Phase: runnerobjects.Ended, Evicted: "the runner's pod was deleted"}},
+			want:     runnerResult{reason: v1alpha1.RunnerEvicted, message: "the runner was interrupted before it was seen running a job: the runner's pod was deleted"},
+		},
+		"SpareOverItsStorageLimit": {
+			reason:   "the next runner would be evicted too",
+			evidence: evidence{state: v1alpha1.StateOffline, child: runnerobjects.State{Phase: runnerobjects.Ended, Evicted: "usage exceeds 1Mi", OverLimit: true}},
+			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: usage exceeds 1Mi"},
+		},
+		"LogOfARunnerThatNeverConnected": {
+			reason:   "the runner cannot have had a job",
+			evidence: evidence{state: v1alpha1.StateOffline, child: runnerobjects.State{Phase: runnerobjects.Ended, Message: "code 1", LastLine: "connection refused"}},
+			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: code 1: connection refused"},
+		},
+		"LogOfARunnerThatConnected": {
+			reason:   "the runner may have had a job that was not observed",
+			evidence: evidence{state: v1alpha1.StateIdle, online: true, child: runnerobjects.State{Phase: runnerobjects.Ended, Message: "code 1", LastLine: "secret"}},
+			want:     runnerResult{reason: v1alpha1.RunnerExited, message: "the runner exited without reporting a job: code 1"},
+		},
+		"OutOfMemory": {
+			reason:   "the runner survives if the kernel kills only a step",
+			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, child: runnerobjects.State{Phase: runnerobjects.Ended, ExitedZero: true, OutOfMemory: true}},
+			want:     runnerResult{reason: v1alpha1.RunnerLost, message: "the job ran out of memory (OOMKilled): raise the memory limit in the pool's pod template"},
+		},
+		"RunnerReachedTheTimeoutFirst": {
+			reason:   "the job's start was observed two seconds late",
+			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, inPod: true, child: running, now: start.Add(time.Hour - 2*time.Second)},
+			want:     runnerResult{reason: v1alpha1.JobTimeout, message: "the job ran for longer than jobTimeoutSeconds (3600)"},
+		},
+		"FinishedLongBeforeItWasObserved": {
+			reason: "the provider was down",
+			evidence: evidence{
+				state: v1alpha1.StateGone, online: true, active: true, now: start.Add(2 * time.Hour),
+				child: runnerobjects.State{Phase: runnerobjects.Ended, ExitedZero: true, EndTime: start.Add(time.Minute)},
+			},
+			want: runnerResult{reason: v1alpha1.RunnerConsumed, message: "the runner ran a job and reported the result"},
+		},
+		"DrainedAsItStarts": {
+			reason:   "the runner may take a job before a slow server's response arrives",
+			evidence: evidence{state: v1alpha1.StateOffline, inPod: true, child: runnerobjects.State{Phase: runnerobjects.Starting, Launching: true}, drain: true},
+			want:     runnerResult{again: 12 * time.Second},
 		},
 		"ExitedWhileDrained": {
 			reason:   "nobody wanted it: that it ended fails nothing",

@@ -18,6 +18,10 @@ type Server interface {
 	Register(ctx context.Context, name, description string) (api.Registration, error)
 	// Deregister deletes a registration. It succeeds if the registration does not exist.
 	Deregister(ctx context.Context, id int64) error
+	// Withdraw removes a connected runner's labels, so that it gets no job that has labels.
+	Withdraw(ctx context.Context, r api.Registration) error
+	// Fail reports that a runner's task has failed, with a cause for the job's log.
+	Fail(ctx context.Context, r api.Registration, task int64, cause string, at time.Time) error
 	// User returns the ID of the token's user, or zero if it is unknown or the scope is not a user's.
 	User(ctx context.Context) (int64, error)
 	// Runner reads one registration. The error is [api.ErrGone] if the server reports that it does not exist.

@@ -38,11 +38,13 @@ func TestATokenThatWasReplaced(t *testing.T) {
 			change: func(p *v1alpha1.Runner) { p.Status.Conditions[0].ObservedGeneration-- },
 		},
 		"OtherServer": {
-			reason: "a registration of the same number is another runner's there",
+			reason: "the registration is found at the server's new URL",
+			want:   v1alpha1.Drained,
 			change: func(p *v1alpha1.Runner) { p.Spec.ForProvider.Settings.Forgejo.URL = "https://other.example.com" },
 		},
 		"OtherScope": {
-			reason: "the token is good for another scope",
+			reason: "the registration is found in the pool's new scope",
+			want:   v1alpha1.Drained,
 			change: func(p *v1alpha1.Runner) {
 				p.Spec.ForProvider.Settings.Forgejo.Scope = steading.ForgejoScope{Organization: "acme"}
 			},

@@ -2,14 +2,17 @@ package instance
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -80,6 +83,13 @@ type world struct {
 	noSession error
 	// withdrawn holds the errors for tokens that the server no longer accepts, by Secret.
 	withdrawn map[string]error
+	// organizations holds the clients of sessions in an organization's scope. All other sessions use api.
+	organizations map[string]*api.Client
+	// keepsLabels makes withdrawals fail.
+	keepsLabels bool
+	// log is the log of the runner's pod, and logs follows it.
+	log  atomic.Pointer[string]
+	logs *taskLogs
 	// vmi is the instance of the runner's machine. It is stored here, because the fake API server does not support all of its numeric
 	// types.
 	vmi *kubevirtv1.VirtualMachineInstance
@@ -150,8 +160,13 @@ func (w *world) restart() {
 		Clock: w.clock, Record: crossevent.NewNopRecorder(),
 		Claims: framework.NewClaimReporter(w, w, w.events),
 	}
+	logs := newTaskLogs(func(context.Context, client.ObjectKey, string) (io.ReadCloser, error) {
+		return io.NopCloser(strings.NewReader(ptr.Deref(w.log.Load(), ""))), nil
+	}, w.clock, o.Log)
+	w.t.Cleanup(func() { logs.forget(name) })
+	w.logs = logs
 	c := &connector{
-		o: o, servers: w, memories: &memories{}, letGoAfter: 2 * time.Minute,
+		logs: logs, o: o, servers: w, memories: &memories{}, letGoAfter: 2 * time.Minute,
 		children: children{client: w, cached: w, uncached: uncached{w}},
 	}
 	w.r = framework.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect}.Reconciler(w, o)
@@ -271,52 +286,66 @@ func (w *world) Session(_ context.Context, f steading.Forge, _ string) (Server, 
 	if err := w.withdrawn[f.TokenSecretRef.Name]; err != nil {
 		return nil, err
 	}
-	return serverOf{w}, nil
+	return serverOf{w, cmp.Or(w.organizations[f.Scope.Organization], w.api)}, nil
 }
 
 // Untrack does nothing.
 func (w *world) Untrack(client.ObjectKey) {}
 
-type serverOf struct{ w *world }
+type serverOf struct {
+	w   *world
+	api *api.Client
+}
+
+func (s serverOf) Withdraw(ctx context.Context, r api.Registration) error {
+	if s.w.keepsLabels {
+		return api.ErrUnavailable
+	}
+	return s.w.call("withdraw", func() error { return s.api.Withdraw(ctx, r) })
+}
+
+func (s serverOf) Fail(ctx context.Context, r api.Registration, task int64, cause string, at time.Time) error {
+	return s.w.call("fail", func() error { return s.api.Fail(ctx, r, task, cause, at) })
+}
 
 func (s serverOf) Register(ctx context.Context, n, description string) (r api.Registration, err error) {
 	err = s.w.call("register", func() error {
-		r, err = s.w.api.Register(ctx, n, description)
+		r, err = s.api.Register(ctx, n, description)
 		return err
 	})
 	return r, err
 }
 
 func (s serverOf) Deregister(ctx context.Context, id int64) error {
-	return s.w.call("deregister", func() error { return s.w.api.Deregister(ctx, id) })
+	return s.w.call("deregister", func() error { return s.api.Deregister(ctx, id) })
 }
 
 func (s serverOf) Runner(ctx context.Context, id int64) (api.Runner, error) {
 	if s.w.died {
 		return api.Runner{}, errDead
 	}
-	return s.w.api.Runner(ctx, id)
+	return s.api.Runner(ctx, id)
 }
 
 func (s serverOf) User(ctx context.Context) (int64, error) {
 	if s.w.died {
 		return 0, errDead
 	}
-	return s.w.api.User(ctx)
+	return s.api.User(ctx)
 }
 
 func (s serverOf) Runners(ctx context.Context) ([]api.Runner, error) {
 	if s.w.died {
 		return nil, errDead
 	}
-	return s.w.api.Runners(ctx, new(api.Budget).Open())
+	return s.api.Runners(ctx, new(api.Budget).Open())
 }
 
 func (s serverOf) Job(ctx context.Context, handle string, labels []string, _ time.Time) (api.JobStatus, error) {
 	if s.w.died {
 		return "", errDead
 	}
-	jobs, _, err := s.w.api.Jobs(ctx, labels, new(api.Budget).Open())
+	jobs, _, err := s.api.Jobs(ctx, labels, new(api.Budget).Open())
 	for _, j := range jobs {
 		if j.Handle == handle {
 			return j.Status, err
@@ -329,7 +358,7 @@ func (s serverOf) Jobs(ctx context.Context, labels []string) ([]api.Job, bool, e
 	if s.w.died {
 		return nil, false, errDead
 	}
-	return s.w.api.Jobs(ctx, labels, new(api.Budget).Open())
+	return s.api.Jobs(ctx, labels, new(api.Budget).Open())
 }
 
 func (s serverOf) Listed(id int64) (*api.Runner, time.Time) {
@@ -479,7 +508,7 @@ func (w *world) podEnds(code int32) {
 func (w *world) rpc(procedure string, in, out any) {
 	w.t.Helper()
 	s := w.secret()
-	w.rpcAs(s.Annotations[names.AnnotationRegistrationUUID], string(s.Data["token"]), procedure, in, out)
+	w.rpcAs(s.Annotations[names.AnnotationRegistrationUUID], runnerobjects.TokenOf(w.record(), s), procedure, in, out)
 }
 
 // rpcAs calls the server as the runner with this UUID and token.

@@ -94,13 +94,16 @@ func (p *reconciliation) drain(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// prune deletes excess history, orphaned runners, and the runners to kill.
+// prune deletes excess history, and the runners to kill.
 func (p *reconciliation) prune(ctx context.Context) error {
 	var errs []error
 	for _, i := range p.named(p.decision.Delete) {
 		err := p.client.Delete(ctx, i, client.Preconditions{UID: &i.UID})
 		if client.IgnoreNotFound(err) != nil {
 			errs = append(errs, errors.Wrapf(err, "cannot delete RunnerInstance %s", i.Name))
+		}
+		if err == nil && !hasResult(i) {
+			p.reportKill(ctx, i)
 		}
 	}
 	return errors.Join(errs...)

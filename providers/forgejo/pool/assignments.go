@@ -31,10 +31,16 @@ type Bidder struct {
 	Pinned map[jobKey]bool
 	// Waiting holds the waiting jobs that the pool sees, oldest first.
 	Waiting []api.Job
+	// Polled is the start of the poll that listed Waiting.
+	Polled time.Time
+
+	// seen holds, for each job in Waiting, the start of the first poll that listed it.
+	seen map[jobKey]time.Time
 }
 
 // Assignments assigns each waiting job to one of a server's pools. A job stays with its pool while that pool has a runner or room for it.
-// Any other job goes to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is
+// Any other job goes to the oldest matching pool with room, or else to the oldest matching pool. For a job that calls a reusable
+// workflow, the matching pools are those with the labels of that workflow, or all pools if none has them. The state is in memory only, and is
 // rebuilt from the RunnerInstances after a restart.
 type Assignments struct {
 	mu      sync.Mutex
@@ -66,8 +72,21 @@ func (c *Assignments) Bid(server string, b Bidder) []api.Job {
 		s = &assignments{pools: map[client.ObjectKey]Bidder{}, jobs: map[jobKey]assignment{}}
 		c.servers[server] = s
 	}
+	b.seen = make(map[jobKey]time.Time, len(b.Waiting))
+	for _, j := range b.Waiting {
+		k := keyOf(queued(j))
+		b.seen[k] = cmp.Or(s.pools[b.Pool].seen[k], b.Polled)
+	}
 	s.pools[b.Pool] = b
 	return s.bid(b)
+}
+
+// Shared reports whether a server has pools other than the given one.
+func (c *Assignments) Shared(server string, pool client.ObjectKey) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	s := c.servers[server]
+	return s != nil && slices.ContainsFunc(s.sorted(), func(p Bidder) bool { return p.Pool != pool })
 }
 
 // Leave removes a pool and frees its jobs.
@@ -87,6 +106,7 @@ func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 			continue
 		}
 		b.Session, b.Open, b.Room, b.Waiting, b.Pinned = "", false, 0, nil, pinned
+		b.seen = nil
 		s.pools[pool] = b
 		maps.DeleteFunc(s.jobs, func(k jobKey, have assignment) bool { return have.pool == pool && !pinned[k] })
 	}
@@ -106,9 +126,9 @@ func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	}
 }
 
-// Unserved counts the waiting jobs whose labels no pool of a server matches. Each key of the result lists the labels that the closest
-// matching pool is missing, shortened to one line.
-func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int {
+// Unserved counts a pool's waiting jobs that no pool of the server can serve. Each key of the result lists the labels that the closest
+// pool is missing, shortened to one line. The key is empty for jobs that have no labels, or an empty label.
+func (c *Assignments) Unserved(server string, pool client.ObjectKey, waiting []api.Job) map[string]int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := map[string]int{}
@@ -117,26 +137,29 @@ func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int 
 		return n
 	}
 	for _, j := range waiting {
-		if lacks, ok := s.missingLabels(j.RunsOn); ok {
-			n[api.Shorten(strings.Join(lacks, ", "))]++
+		switch absent, unserved := s.missingLabels(j, s.pools[pool]); {
+		case !unserved:
+		case slices.Contains(absent, ""):
+			n[""]++
+		default:
+			n[api.Shorten(strings.Join(absent, ", "))]++
 		}
 	}
 	return n
 }
 
-// missingLabels returns the job's labels that are missing from the closest pool, or false if some pool matches.
-func (s *assignments) missingLabels(runsOn []string) ([]string, bool) {
-	var fewest []string
+// missingLabels returns the labels of b's job that are missing from the closest pool that sees the job, or false if some pool matches.
+func (s *assignments) missingLabels(j api.Job, b Bidder) (fewest []string, unserved bool) {
+	k := keyOf(queued(j))
 	for _, p := range s.sorted() {
-		m := missing(p.Labels, runsOn)
-		if len(m) == 0 {
+		if p.maySee(k, b) && serves(p.Labels, j) {
 			return nil, false
 		}
-		if fewest == nil || len(m) < len(fewest) {
+		if m := missing(p.Labels, j.RunsOn); p.sees(k, b) && (fewest == nil || len(m) < len(fewest)) {
 			fewest = m
 		}
 	}
-	return fewest, len(fewest) > 0
+	return fewest, true
 }
 
 // drop frees a pool's jobs. It returns the held flag that each job had.
@@ -157,11 +180,15 @@ func (s *assignments) bid(b Bidder) []api.Job {
 	room := s.rooms()
 	var mine []api.Job
 	for _, j := range b.Waiting {
-		if !serves(b.Labels, j.RunsOn) {
+		if !serves(b.Labels, j) {
+			continue
+		}
+		candidates := s.candidates(j, b)
+		if len(candidates) == 0 {
 			continue
 		}
 		k := keyOf(queued(j))
-		c := s.choose(k, j, b, room, kept[k])
+		c := s.choose(k, candidates, b, room, kept[k])
 		s.jobs[k] = c
 		if c.held {
 			room[c.pool]--
@@ -189,13 +216,26 @@ func (s *assignments) rooms() map[client.ObjectKey]int {
 	return room
 }
 
+// candidates returns the matching pools that see a job from b's list, oldest first. The result is empty while the only pools with the
+// labels of a called workflow have not polled since the job was queued.
+func (s *assignments) candidates(j api.Job, b Bidder) []Bidder {
+	k := keyOf(queued(j))
+	all := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j) || !p.maySee(k, b) })
+	if j.Call != nil {
+		unsuited := func(p Bidder) bool { return !p.Pinned[k] && len(missing(p.Labels, j.Call.Labels)) > 0 }
+		if suited := slices.DeleteFunc(slices.Clone(all), unsuited); len(suited) > 0 {
+			all = suited
+		}
+	}
+	return slices.DeleteFunc(all, func(p Bidder) bool { return !p.sees(k, b) })
+}
+
 // choose picks the pool for a job that b sees. kept means that b held the job before this bid.
-func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) assignment {
+func (s *assignments) choose(k jobKey, candidates []Bidder, b Bidder, room map[client.ObjectKey]int, kept bool) assignment {
 	if have, ok := s.jobs[k]; ok && have.held {
 		room[have.pool]++ // The job is already subtracted from the pool's room, and the caller subtracts it again.
 		return have
 	}
-	candidates := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j.RunsOn) || !p.sees(k, b) })
 	for _, p := range candidates {
 		if p.Pinned[k] {
 			return assignment{pool: p.Pool, held: true}
@@ -220,7 +260,13 @@ func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.Obje
 // sees reports whether the pool p also sees the job k from b's list. That is true if the pools share a session, or if p's own bid contains
 // the job.
 func (p Bidder) sees(k jobKey, b Bidder) bool {
-	return p.Session == b.Session || p.Pinned[k] || slices.ContainsFunc(p.Waiting, func(j api.Job) bool { return keyOf(queued(j)) == k })
+	_, listed := p.seen[k]
+	return p.Session == b.Session || p.Pinned[k] || listed
+}
+
+// maySee is like sees, but is also true for a working pool that has not polled since b first saw the job.
+func (p Bidder) maySee(k jobKey, b Bidder) bool {
+	return p.sees(k, b) || p.Session != "" && p.Polled.Before(b.seen[k])
 }
 
 // sorted returns the pools, oldest first.

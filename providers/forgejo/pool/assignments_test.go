@@ -94,10 +94,62 @@ func TestLabelsThatNoPoolServesAreReported(t *testing.T) {
 	c.Bid("s", bidder("a-old", 0, func(b *Bidder) { b.Labels = []string{"docker", "arm"} }))
 	c.Bid("s", bidder("a-young", 1, func(b *Bidder) { b.Labels = []string{"gpu"} }))
 	long := strings.Repeat("x", 1<<20)
-	got := c.Unserved("s", []api.Job{
+	got := c.Unserved("s", bidder("a-old", 0).Pool, []api.Job{
 		job(1), job(2, runsOn("docker", "big")), job(3, runsOn("docker", "big")), job(4, runsOn("gpu", "arm", "docker")), job(5, runsOn(long)), job(6, runsOn(long+"y")),
+		job(7, runsOn("")), job(8, runsOn()), job(9, calls()),
 	})
-	if diff := cmp.Diff(map[string]int{"big": 2, "gpu": 1, long[:200] + "...": 2}, got); diff != "" {
+	if diff := cmp.Diff(map[string]int{"": 2, "big": 2, "gpu": 1, long[:200] + "...": 2}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
+	}
+}
+
+// calls returns an edit that turns a job into a Gitea job that calls a workflow with these labels.
+func calls(labels ...string) func(*api.Job) {
+	return func(j *api.Job) { j.RunsOn, j.Call = nil, &api.WorkflowCall{Labels: labels} }
+}
+
+func TestAPoolOfAnotherScopeDoesNotHideAMissingLabel(t *testing.T) {
+	c, waiting := NewAssignments(), []api.Job{job(1, func(j *api.Job) { j.RunsOn = []string{"gpu"} })}
+	other := bidder("b-other", 0, func(b *Bidder) { b.Session, b.Labels, b.Polled = "two", []string{"gpu"}, epoch })
+	own := bidder("a-own", 1, func(b *Bidder) { b.Waiting, b.Polled = waiting, epoch.Add(time.Second) })
+	c.Bid("s", other)
+	c.Bid("s", own)
+	if got := c.Unserved("s", own.Pool, waiting); len(got) > 0 {
+		t.Errorf("%v is reported, although the other pool has not polled since the job appeared", got)
+	}
+	other.Polled, own.Polled = epoch.Add(30*time.Second), epoch.Add(31*time.Second)
+	c.Bid("s", other)
+	c.Bid("s", own)
+	if got := c.Unserved("s", own.Pool, waiting); got["gpu"] != 1 {
+		t.Errorf("got %v, want the label gpu", got)
+	}
+}
+
+func TestACallOfAReusableWorkflowIsAssignedToOnePool(t *testing.T) {
+	for name, tc := range map[string]struct {
+		called []string
+		want   string
+	}{
+		"PoolWithTheCalledLabels": {[]string{"arm"}, "a-young"},
+		"LabelsUnknown":           {nil, "a-old"},
+		"NoPoolWithTheLabels":     {[]string{"arm", "gpu"}, "a-old"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := NewAssignments()
+			pools := []Bidder{bidder("a-old", 0), bidder("a-young", 1, func(b *Bidder) { b.Session, b.Labels = "two", []string{"arm"} })}
+			for _, b := range pools {
+				c.Bid("s", b)
+			}
+			var got []string
+			for _, b := range pools {
+				b.Waiting, b.Polled = []api.Job{job(1, calls(tc.called...))}, epoch
+				if len(c.Bid("s", b)) > 0 {
+					got = append(got, b.Pool.Name)
+				}
+			}
+			if len(got) != 1 || got[0] != tc.want {
+				t.Errorf("the job is assigned to %q, want %s", got, tc.want)
+			}
+		})
 	}
 }

@@ -59,7 +59,7 @@ type Decision struct {
 	Spawn []Want
 	// Drain names the instances to drain.
 	Drain []string
-	// Delete names the instances that are excess history, orphaned, or to be killed.
+	// Delete names the instances that are excess history, or to be killed.
 	Delete []string
 	// Plan is the part of the plan that remains after Spawn.
 	Plan Plan
@@ -76,7 +76,7 @@ type Decision struct {
 // Decide computes the actions for a pool.
 func Decide(s State) Decision {
 	snap := snapshotOf(s)
-	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: slices.Concat(excessHistory(s), orphaned(s), killed(s))}
+	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: slices.Concat(excessHistory(s), killed(s))}
 	d.count(s, snap)
 	d.Waiting = max(0, len(s.Jobs)-takenSince(s, snap))
 	if s.Listing == nil {
@@ -103,9 +103,10 @@ func Decide(s State) Decision {
 
 // plan computes the plan for a new listing, and picks the idle runners to drain.
 func (d *Decision) plan(s State, snap snapshot, id ListingID) {
+	stale := passedOver(s)
 	s = s.withoutWithheld()
 	wants, idle := plan(s, snap)
-	idle = append(idle, stranded(s, snap)...)
+	idle = slices.Concat(idle, stale, stranded(s, snap))
 	d.Plan = Plan{Listing: id, Generation: s.Generation, Wants: wants}
 	if s.Gate == nil {
 		idle = append(idle, lost(s, snap, len(wants))...)

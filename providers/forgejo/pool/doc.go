@@ -6,8 +6,9 @@
 // meantime does not get a second runner. All numbers are recomputed in each reconcile, except for the [Backoff], which is also stored on
 // the RunnerInstances that it has counted.
 //
-// The server shows that a runner has a job only after a delay. A runner is therefore retired only after it was seen idle twice, twelve
-// seconds apart, and no matching job started in between. Gitea reports each job's runner, so on Gitea only the runner's own job counts.
+// The server shows that a runner has a job only after a delay. A drained runner therefore first loses its labels, and is retired only
+// after it was seen idle twice, twelve seconds apart, and no matching job started in between. Gitea reports each job's runner, so on Gitea
+// one read of the jobs is enough.
 //
 // When a concurrency group blocks a job, the runner that was created for that job is retired. The job gets a new runner when another job of
 // its workflow run is running, or when no runner has been idle during five minutes of its wait.

@@ -68,17 +68,19 @@ func templateOf(c *forgejov1.RunnerConfig) any {
 }
 
 // drained returns the names of the runners to drain: all runners of a suspended pool, and runners with an outdated config. Busy runners are
-// left to finish.
+// left to finish. They are drained only if the pool has left their server or scope, so that their controller checks whether it can still
+// query them.
 func drained(s State) []string {
 	snap := snapshotOf(s)
 	var names []string
 	for n := range s.Instances {
 		i := &s.Instances[n]
 		p := i.Spec.ForProvider
-		if hasResult(i) || p.Drain || i.DeletionTimestamp != nil || snap.busy(i) {
+		if hasResult(i) || p.Drain || i.DeletionTimestamp != nil {
 			continue
 		}
-		if s.Settings.Suspend || s.Config != nil && !alike(p.Config, *s.Config) {
+		outdated := s.Settings.Suspend || s.Config != nil && !alike(p.Config, *s.Config)
+		if outdated && !snap.busy(i) || left(i, s) {
 			names = append(names, i.Name)
 		}
 	}

@@ -42,3 +42,19 @@ func TestOnlyThePoolsOwnUnfinishedRunnersAreKilled(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestAKilledRunnerIsRecordedOnceWithItsJob(t *testing.T) {
+	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.Assignment = steading.AssignTargeted })
+	w.queue(1)
+	w.poll()
+	pool := w.get()
+	pool.Spec.ForProvider.Kill = []string{w.have(1)[0].Name}
+	w.must(w.kube.Update(t.Context(), pool))
+	w.poll()
+	w.poll()
+	recent := w.written().Status.AtProvider.Recent
+	if len(recent) != 1 || recent[0].Reason != reasonKilled || recent[0].Message != `the runner was killed at the request of a pool owner (job "job")` {
+		t.Errorf("the recent runners are %+v", recent)
+	}
+	w.tells(reasonKilled)
+}

@@ -31,6 +31,10 @@ type memory struct {
 	config *forgejov1.RunnerConfig
 	// recent holds the most recently finished runners. It is nil until a runner finishes or the status is read.
 	recent []steading.EndedRunner
+	// jobs holds the names of the runners' jobs, by runner.
+	jobs map[string]string
+	// called holds the labels that the reusable workflows of waiting jobs request, by job ID. A nil value means that they cannot be read.
+	called map[int64][]string
 	// asked records, for each registration that is missing from a listing, whether the server has confirmed that it is gone. askedOf
 	// identifies that listing.
 	askedOf ListingID

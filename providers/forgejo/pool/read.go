@@ -113,7 +113,8 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	}
 	p.readUnlisted(ctx, id)
 	p.noteOffline(listing)
-	p.bidForJobs(listing)
+	p.noteJobs()
+	p.bidForJobs(ctx, listing)
 	return nil
 }
 
@@ -188,21 +189,21 @@ func (p *reconciliation) noteOffline(listing *serverpoll.Listing) {
 }
 
 // bidForJobs bids for the waiting jobs and stores this pool's share in the state.
-func (p *reconciliation) bidForJobs(listing *serverpoll.Listing) {
+func (p *reconciliation) bidForJobs(ctx context.Context, listing *serverpoll.Listing) {
 	if listing == nil {
 		return
 	}
-	waiting := waitingJobs(listing.Jobs)
+	waiting := p.withCalledLabels(ctx, waitingJobs(listing.Jobs))
 	var d Decision
 	snap := snapshotOf(p.state)
 	d.count(p.state, snap)
 	p.state.Jobs = p.assignments.Bid(p.session.Server(), Bidder{
 		Pool: p.key, Created: p.pool.CreationTimestamp.Time, Labels: p.state.Settings.Labels, Session: p.session.ID(),
 		Open: p.state.Gate == nil, Room: max(0, int(p.state.Settings.MaxRunners)-d.Live) + d.Available,
-		Pinned: pinned(p.instances, snap), Waiting: waiting,
+		Pinned: pinned(p.instances, snap), Waiting: waiting, Polled: listing.Began,
 	})
 	p.bid = true
-	p.unserved = p.assignments.Unserved(p.session.Server(), withoutRunner(waiting, listing.Runners))
+	p.unserved = p.assignments.Unserved(p.session.Server(), p.key, withoutRunner(waiting, listing.Runners))
 	p.noteWaiting()
 	p.memory.withheld = withheld(p.state, p.memory.waiting, p.memory.withheld)
 	p.state.Withheld = p.memory.withheld
@@ -223,7 +224,7 @@ func withoutRunner(waiting []api.Job, runners map[int64]api.Runner) []api.Job {
 	for _, j := range waiting {
 		taken := false
 		for _, r := range runners {
-			taken = taken || r.Status != api.RunnerOffline && serves(r.Labels, j.RunsOn)
+			taken = taken || r.Status != api.RunnerOffline && serves(r.Labels, j)
 		}
 		if !taken {
 			left = append(left, j)

@@ -29,8 +29,11 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	if r := stalled(s); r != "" {
 		all = append(all, r)
 	}
-	if n := len(s.Withheld); n > 0 {
-		all = append(all, "jobs are held back by the server, most likely because of a concurrency group: "+jobsWait(n))
+	if r := orphans(s); r != "" {
+		all = append(all, r)
+	}
+	if len(s.Withheld) > 0 {
+		all = append(all, withheldReason(s))
 	}
 	if s.Listing != nil && !s.Listing.All {
 		all = append(all, "the server lists more jobs than one poll can read, so some jobs may get no runner. Cancel the jobs that are not needed")
@@ -43,13 +46,44 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 		all = append(all, fmt.Sprintf("at maxRunners %d: %s", s.Settings.MaxRunners, jobsWait(d.Unserved)))
 	}
 	for labels, n := range unserved {
-		all = append(all, fmt.Sprintf("no working pool serves label %s: %s", labels, jobsWait(n)))
+		all = append(all, unservedReason(labels, n))
 	}
 	slices.Sort(all)
 	if s.BadWindows != nil {
 		all = slices.Insert(all, 0, framework.CleanMessage(s.BadWindows.Error())) // Put it first: the first reason becomes the RunnerPool's message.
 	}
 	return all[:min(len(all), maxReasons)]
+}
+
+func withheldReason(s State) string {
+	if s.Settings.Gitea != nil {
+		return "the server did not give waiting jobs to an idle runner, so the runner is replaced. If this continues, check that Actions are enabled in the jobs' repositories: " +
+			jobsWait(len(s.Withheld))
+	}
+	return "jobs are held back by the server, most likely because of a concurrency group: " + jobsWait(len(s.Withheld))
+}
+
+func unservedReason(labels string, jobs int) string {
+	if labels == "" {
+		return "no runner can take a job whose runs-on is missing or empty. Check the workflow and the variables that it uses: " + jobsWait(jobs)
+	}
+	return fmt.Sprintf("no working pool serves label %s: %s", labels, jobsWait(jobs))
+}
+
+// orphans returns a message that names a runner of the pool's previous server or scope that cannot be queried, or "".
+func orphans(s State) string {
+	var names []string
+	for n := range s.Instances {
+		i := &s.Instances[n]
+		if !hasResult(i) && i.DeletionTimestamp == nil && left(i, s) && i.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionFalse {
+			names = append(names, i.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("runner %s of the previous server or scope cannot be queried, so it counts as busy until it exits or jobTimeoutSeconds has passed. "+
+		"To free its slot, use kubectl steading runners --kill", slices.Min(names))
 }
 
 // stalled returns a message with the number of runners that cannot start, and the reason for the oldest of them, which the others probably

@@ -2,6 +2,7 @@ package pool
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -756,19 +757,20 @@ func TestSweep(t *testing.T) {
 			left = append(left, r.Name)
 		}
 	}
-	if len(left) != 3 {
-		t.Errorf("the registrations %v are left", left)
-	}
-	for _, name := range left {
-		if name == "this pool's, of old" {
-			t.Error("what is left over of this pool is not swept")
-		}
+	slices.Sort(left)
+	if want := []string{"a person's", i.Name, "another pool's"}; !slices.Equal(left, want) {
+		t.Errorf("the registrations %q are left, want %q", left, want)
 	}
 	jobs, secrets := &batchv1.JobList{}, &corev1.SecretList{}
 	w.must(w.kube.List(context.Background(), jobs, client.InNamespace("acme-ci")))
 	w.must(w.kube.List(context.Background(), secrets, client.InNamespace("acme-ci")))
-	if len(jobs.Items) != 2 || len(secrets.Items) != 0 {
-		t.Errorf("%d jobs and %d Secrets are left", len(jobs.Items), len(secrets.Items))
+	var kept []string
+	for _, j := range jobs.Items {
+		kept = append(kept, j.Name)
+	}
+	slices.Sort(kept)
+	if want := []string{"another", "kept"}; !slices.Equal(kept, want) || len(secrets.Items) != 0 {
+		t.Errorf("the Jobs %q and %d Secrets are left, want only the Jobs %q", kept, len(secrets.Items), want)
 	}
 }
 

@@ -1,14 +1,18 @@
 package pool
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
@@ -34,7 +38,6 @@ func (p *reconciliation) countResults(ctx context.Context) error {
 			return errors.Wrapf(err, "cannot mark the result of RunnerInstance %s as counted", i.Name)
 		}
 		p.backoff, p.memory.backoff = next, next
-		p.remember(i)
 		p.reportResult(ctx, i)
 	}
 	p.lift()
@@ -85,27 +88,48 @@ func (p *reconciliation) mark(ctx context.Context, i *forgejov1.RunnerInstance, 
 	return p.client.Patch(ctx, i, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-// remember prepends a runner to the list of recently ended runners. The list is held in memory, because the cached status may be stale.
-func (p *reconciliation) remember(i *forgejov1.RunnerInstance) {
-	o := i.Status.AtProvider
-	e := steading.EndedRunner{Name: i.Name, Reason: string(o.Reason), Message: o.Message}
-	if o.CompletionTime != nil {
-		e.Time = *o.CompletionTime
+// reportResult records a runner's result in the status, in an event and in the metrics.
+func (p *reconciliation) reportResult(ctx context.Context, i *forgejov1.RunnerInstance) {
+	o, kind := i.Status.AtProvider, event.TypeNormal
+	if o.Phase == forgejov1.RunnerFailed {
+		kind = event.TypeWarning
+	}
+	p.reportEnd(ctx, kind, steading.EndedRunner{Name: i.Name, Reason: string(o.Reason), Message: o.Message, Time: ptr.Deref(o.CompletionTime, metav1.Time{})})
+	countResult(p.key, i)
+}
+
+// reasonKilled is the reason of a runner that was killed through the pool. No RunnerInstance has it, because the kill deletes that object.
+const reasonKilled = "RunnerKilled"
+
+// reportKill records a killed runner in the status and in an event. A stale cache can cause a second kill, which is not recorded.
+func (p *reconciliation) reportKill(ctx context.Context, i *forgejov1.RunnerInstance) {
+	if slices.ContainsFunc(p.memory.recent, func(e steading.EndedRunner) bool { return e.Name == i.Name }) {
+		return
+	}
+	p.reportEnd(ctx, event.TypeNormal, steading.EndedRunner{
+		Name: i.Name, Reason: reasonKilled, Message: "the runner was killed at the request of a pool owner", Time: metav1.NewTime(p.now).Rfc3339Copy(),
+	})
+}
+
+// reportEnd prepends a runner to the list of recently ended runners, and records an event on the RunnerPool. The list is held in memory,
+// because the cached status may be stale.
+func (p *reconciliation) reportEnd(ctx context.Context, kind event.Type, e steading.EndedRunner) {
+	if job := p.memory.jobs[e.Name]; job != "" {
+		e.Message += fmt.Sprintf(" (job %q)", job)
 	}
 	all := slices.Insert(slices.Clone(p.memory.recent), 0, e)
 	p.memory.recent = all[:min(len(all), maxRecent)]
+	message := strings.TrimSuffix("runner "+e.Name+": "+e.Message, ": ")
+	p.report.Event(ctx, claimOf(p.pool), event.Event{Type: kind, Reason: event.Reason(e.Reason), Message: message})
 }
 
-// reportResult records an event on the RunnerPool and updates the metrics.
-func (p *reconciliation) reportResult(ctx context.Context, i *forgejov1.RunnerInstance) {
-	o := i.Status.AtProvider
-	e := event.Event{Type: event.TypeNormal, Reason: event.Reason(o.Reason), Message: "runner " + i.Name}
-	if o.Message != "" {
-		e.Message += ": " + o.Message
+// noteJobs remembers the name of each runner's job, because the server no longer lists a job when its runner has a result.
+func (p *reconciliation) noteJobs() {
+	jobs := map[string]string{}
+	for n := range p.instances {
+		if i := &p.instances[n]; !counted(i) {
+			jobs[i.Name] = cmp.Or(p.memory.jobs[i.Name], jobName(i, p.state))
+		}
 	}
-	if o.Phase == forgejov1.RunnerFailed {
-		e.Type = event.TypeWarning
-	}
-	p.report.Event(ctx, claimOf(p.pool), e)
-	countResult(p.key, i)
+	p.memory.jobs = jobs
 }

@@ -8,6 +8,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/providers/forgejo/serverpoll"
 )
 
 // stuckTimeout is how long a runner that has a result but is not released still occupies its slot. The limit is needed because a dead node
@@ -45,6 +46,18 @@ func lifetime(i *forgejov1.RunnerInstance) time.Duration {
 func hasJob(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	return !hasResult(i) && (o.ActiveTime != nil || o.State == forgejov1.StateActive)
+}
+
+// elsewhere reports whether a runner belongs to another server or scope.
+func elsewhere(i *forgejov1.RunnerInstance, now steading.Forge) bool {
+	return !serverpoll.Same(i.Spec.ForProvider.Config.Forge(), now)
+}
+
+// left reports whether the pool now polls another server, scope or user than the runner's.
+func left(i *forgejov1.RunnerInstance, s State) bool {
+	r := i.Status.AtProvider.Registration
+	otherUser := s.Listing != nil && s.Listing.User != 0 && r != nil && r.OwnerID != 0 && r.OwnerID != s.Listing.User
+	return otherUser || elsewhere(i, s.Settings.Forge())
 }
 
 // A snapshot is the runners' state at one poll, completed by reads of unlisted registrations.

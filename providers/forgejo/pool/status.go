@@ -182,13 +182,13 @@ func lastFailure(ended []steading.EndedRunner) string {
 	return strings.TrimSuffix(fmt.Sprintf("; most recently, runner %s failed with %s: %s", e.Name, e.Reason, e.Message), ": ")
 }
 
-// lastFailed returns the most recent failed runner, or nil. ended is sorted newest first.
+// lastFailed returns the most recent runner whose reason can cause a back-off, or nil. ended is sorted newest first.
 func lastFailed(ended []steading.EndedRunner) *steading.EndedRunner {
 	for n := range ended {
 		switch forgejov1.RunnerReason(ended[n].Reason) {
-		case forgejov1.RunnerConsumed, forgejov1.Drained, forgejov1.JobGone, forgejov1.JobCancelled:
-		default:
+		case forgejov1.RegistrationLost, forgejov1.RunnerExited, forgejov1.StartupTimeout, forgejov1.CredentialsLost, forgejov1.CreateFailed:
 			return &ended[n]
+		default:
 		}
 	}
 	return nil

@@ -41,9 +41,10 @@ func waitingJobs(all []api.Job) []api.Job {
 	return waiting
 }
 
-// serves reports whether a job has labels, and all of them are among labels.
-func serves(labels, runsOn []string) bool {
-	return len(runsOn) > 0 && len(missing(labels, runsOn)) == 0
+// serves reports whether the server gives a job to a runner with these labels. Gitea gives a job without labels to any runner, and Forgejo
+// to none.
+func serves(labels []string, j api.Job) bool {
+	return j.Call != nil || len(j.RunsOn) > 0 && len(missing(labels, j.RunsOn)) == 0
 }
 
 // missing returns the entries of runsOn that are not in labels, sorted.

@@ -30,19 +30,14 @@ type hold struct {
 // does not mark them, so the evidence is an idle runner that could have taken them. waiting holds the time since which each job has
 // waited, and `before` is the result of the previous call.
 func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map[jobKey]hold {
-	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
-	var idle []*forgejov1.RunnerInstance
-	for n := range s.Instances {
-		if i := &s.Instances[n]; snap.idle(i) && !i.Status.AtProvider.OnlineTime.After(limit) {
-			idle = append(idle, i)
-		}
-	}
+	idle, limit := longIdle(s), s.Listing.Began.Add(-withheldAfter)
 	started, released := startedRuns(s.Listing.Jobs), releasedRepositories(s.Listing, before)
 	found := map[jobKey]hold{}
 	for _, j := range s.Jobs {
 		k := keyOf(queued(j))
+		byRun := j.RunID != 0 && s.Settings.Gitea == nil // Only Forgejo withholds and releases whole runs.
 		switch {
-		case started[j.RunID], j.RunID == 0 && released[j.RepoID], waiting[k].After(limit):
+		case byRun && started[j.RunID], !byRun && released[j.RepoID], waiting[k].After(limit):
 		case slices.ContainsFunc(idle, func(i *forgejov1.RunnerInstance) bool { return asksFor(i, j) }):
 			found[k] = hold{seen: s.Listing.Began, repository: j.RepoID}
 		case s.Listing.Began.Sub(before[k].seen) < withheldFor:
@@ -50,6 +45,34 @@ func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map
 		}
 	}
 	return found
+}
+
+// longIdle returns the idle runners that connected at least withheldAfter before the poll. It omits drained runners, which get no jobs.
+func longIdle(s State) []*forgejov1.RunnerInstance {
+	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
+	var idle []*forgejov1.RunnerInstance
+	for n := range s.Instances {
+		if i := &s.Instances[n]; snap.idle(i) && !i.Spec.ForProvider.Drain && !i.Status.AtProvider.OnlineTime.After(limit) {
+			idle = append(idle, i)
+		}
+	}
+	return idle
+}
+
+// passedOver returns the names of the Gitea runners that have not received a withheld job, and must be replaced. Gitea searches its queue
+// only for a runner's first request and after the queue has changed, so an idle runner can miss a job for good. Forgejo's runner forces a
+// search with each request.
+func passedOver(s State) []string {
+	if s.Settings.Gitea == nil || len(s.Withheld) == 0 || s.Gate != nil {
+		return nil
+	}
+	var names []string
+	for _, i := range longIdle(s) {
+		if slices.ContainsFunc(s.Jobs, func(j api.Job) bool { return !s.Withheld[keyOf(queued(j))].seen.IsZero() && asksFor(i, j) }) {
+			names = append(names, i.Name)
+		}
+	}
+	return names
 }
 
 // startedRuns returns the workflow runs with a running job. A concurrency group releases all jobs of a run at once.
@@ -82,7 +105,7 @@ func releasedRepositories(l *serverpoll.Listing, before map[jobKey]hold) map[int
 // asksFor reports whether a runner would take a job.
 func asksFor(i *forgejov1.RunnerInstance, j api.Job) bool {
 	handle := runnerobjects.Handle(i)
-	return (handle == "" || handle == j.Handle) && serves(i.Spec.ForProvider.Config.Labels, j.RunsOn)
+	return (handle == "" || handle == j.Handle) && serves(i.Spec.ForProvider.Config.Labels, j)
 }
 
 // withoutWithheld returns the state with the withheld jobs replaced by one spare runner for each of their repositories. Targeted runners

@@ -154,3 +154,28 @@ func TestAHealthyRunnerThatTheServerEndsDoesNotChangeTheBackoff(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIdleGiteaRunnerThatMissedAJobIsReplaced(t *testing.T) {
+	onGitea := settings(func(s *steading.RunnerPoolSpec) { s.Gitea, s.Forgejo = new(s.Forgejo), steading.ForgejoServer{} })
+	idle := instance("idle", registered(1))
+	idle.Spec.ForProvider.Config = configOf(onGitea, "")
+	idle.Status.AtProvider.OnlineTime = new(metav1.NewTime(epoch.Add(-time.Hour)))
+	ofRun := func(j *api.Job) { j.RunID = 7 }
+	for waited, want := range map[time.Duration][]string{withheldAfter - time.Second: nil, withheldAfter: {"idle"}} {
+		s := State{
+			Now: epoch, Settings: onGitea, Listing: listing(map[int64]api.RunnerStatus{1: api.RunnerIdle}), Jobs: []api.Job{job(1, ofRun)},
+			Instances: []forgejov1.RunnerInstance{idle},
+		}
+		s.Listing.Jobs = append(slices.Clone(s.Jobs), job(2, ofRun, func(j *api.Job) { j.Status = api.JobRunning }))
+		s.Listing.All = true
+		s.Withheld = withheld(s, map[jobKey]time.Time{"handle-1": epoch.Add(-waited)}, nil)
+		d := Decide(s)
+		if all := reasons(s, d, nil); !slices.Equal(d.Drain, want) || len(all) != len(want) || strings.Contains(strings.Join(all, ""), "concurrency") {
+			t.Errorf("after %s, %q are drained, and the reasons are %q", waited, d.Drain, all)
+		}
+		s.Instances[0].Spec.ForProvider.Drain = true
+		if d := Decide(s); len(d.Spawn) != 1 {
+			t.Errorf("after %s, %d runners replace the drained runner", waited, len(d.Spawn))
+		}
+	}
+}

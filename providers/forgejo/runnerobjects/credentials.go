@@ -60,3 +60,9 @@ func RegistrationOf(mg *v1alpha1.RunnerInstance, s *corev1.Secret) (v1alpha1.Reg
 	r := v1alpha1.Registration{ID: id, UUID: s.Annotations[names.AnnotationRegistrationUUID]}
 	return r, err == nil && r.UUID != "" && len(s.Data[runnerOf(mg.Spec.ForProvider.Config).credentialKey()]) > 0
 }
+
+// TokenOf returns the runner's token from a Secret that [Credentials] built.
+func TokenOf(mg *v1alpha1.RunnerInstance, s *corev1.Secret) string {
+	r := runnerOf(mg.Spec.ForProvider.Config)
+	return r.token(s.Data[r.credentialKey()])
+}

@@ -56,6 +56,8 @@ func (forgejoRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map
 	return files
 }
 
+func (forgejoRunner) token(credential []byte) string { return string(credential) }
+
 // configure sets the options that the runner has no flags for.
 func (forgejoRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	// By default, the runner stops trying to report a job's result after the server has been unreachable for 52 seconds. These retries last

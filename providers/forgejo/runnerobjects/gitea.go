@@ -43,6 +43,14 @@ func (giteaRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map[s
 	return files
 }
 
+func (giteaRunner) token(credential []byte) string {
+	var file struct {
+		Token string `json:"token"`
+	}
+	_ = json.Unmarshal(credential, &file) // Ignore the error: the server rejects the empty token.
+	return file.Token
+}
+
 func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	s.Runner.File = path.Join(credentialsFolder, registrationKey)
 	if c.VM != nil {
@@ -50,7 +58,7 @@ func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	}
 	s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)
 	// When this timeout expires after SIGTERM, the runner cancels its job and reports it as a success. The value is long enough to never
-	// expire: either the job finishes, or the runner is killed and the server fails the job.
+	// expire: either the job finishes, or the runner is killed and the provider reports the job as failed.
 	s.Runner.ShutdownTimeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds+cleanUpTime)
 	// The runner tries ten times to send a job's last log, and then ten times to send its result, but gives up after three times this
 	// timeout. With this value all attempts fit, and last 100 seconds. The runner has no setting for more attempts.

@@ -1,6 +1,7 @@
 package runnerobjects
 
 import (
+	"cmp"
 	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -82,6 +83,7 @@ func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) 
 	t.Spec.InitContainers = append([]corev1.Container{copier(c, t.Spec, *main)}, t.Spec.InitContainers...)
 	main.Command = []string{programCopy(c)}
 	main.Args = runnerOf(c).arguments(mg, uuid)
+	main.TerminationMessagePolicy = cmp.Or(main.TerminationMessagePolicy, corev1.TerminationMessageFallbackToLogsOnError)
 	addOutbound(&t.Spec, main, mg)
 	main.Env = trust(main.Env, c.Forge())
 	main.VolumeMounts = append(main.VolumeMounts,

@@ -20,6 +20,8 @@ type runner interface {
 	credentialKey() string
 	// credential returns the credential file, and the other files that a VM guest needs instead of arguments.
 	credential(mg *v1alpha1.RunnerInstance, r Registration) map[string][]byte
+	// token extracts the token from the file at credentialKey.
+	token(credential []byte) string
 	// configure adds the settings that are specific to this binary.
 	configure(s *settings, c v1alpha1.RunnerConfig)
 	// shareCache returns the settings with which a runner or a cache server reads the cache's shared secret from file.
@@ -51,6 +53,7 @@ type runnerSettings struct {
 	File             string `json:"file,omitempty"`
 	Timeout          string `json:"timeout,omitempty"`
 	ShutdownTimeout  string `json:"shutdown_timeout,omitempty"`
+	FetchTimeout     string `json:"fetch_timeout,omitempty"`
 	FetchIntervalMax string `json:"fetch_interval_max,omitempty"`
 	// ReportRetry applies to Forgejo's runner, and ReportCloseTimeout to Gitea's.
 	ReportRetry        retrySettings `json:"report_retry,omitzero"`
@@ -81,10 +84,14 @@ type hostSettings struct {
 	WorkdirParent string `json:"workdir_parent"`
 }
 
+// fetchTimeout is how long a runner waits for the response to a request for a job. The default is five seconds. The server assigns the job
+// even if the runner has stopped waiting. Gitea then loses the job, and Forgejo's runner does not start it until a response is fast enough.
+const fetchTimeout = "60s"
+
 // configFile returns the runner's config file.
 func configFile(mg *v1alpha1.RunnerInstance) []byte {
 	c := mg.Spec.ForProvider.Config
-	var s settings
+	s := settings{Runner: runnerSettings{FetchTimeout: fetchTimeout}}
 	useCache(&s, mg)
 	useDocker(&s, c)
 	runnerOf(c).configure(&s, c)

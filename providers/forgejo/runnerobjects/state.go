@@ -50,12 +50,22 @@ type State struct {
 	Settling bool
 	// Podless means that the Job has not created a pod yet.
 	Podless bool
+	// Launching means that the runner's pod is initialized, so the runner may already be running although Phase is still Starting.
+	Launching bool
+	// Pod is the name of the Job's pod, or empty.
+	Pod string
 	// StartTime is when the runner started. It is zero if the runner has not started, or the time is unknown.
 	StartTime time.Time
 	// EndTime is when the runner exited. It is zero if the runner has not exited, or the time is unknown.
 	EndTime time.Time
 	// Evicted describes how the runner's pod was evicted or deleted, by the cluster or by a user. It is empty if that did not happen.
 	Evicted string
+	// OverLimit means that the pod was evicted because it exceeded its own storage limit.
+	OverLimit bool
+	// OutOfMemory means that the kernel killed a process of the runner's container at the container's memory limit.
+	OutOfMemory bool
+	// LastLine is the last line of a failed runner's log. If the runner had a job, the line may contain the job's secrets.
+	LastLine string
 	// Rejected means that the cluster refuses to start the virtual machine, and that a retry would not help.
 	Rejected bool
 	// Message is a stable description of what a starting runner waits for, or how the runner exited. It may be empty.
@@ -92,7 +102,7 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	switch {
 	case complete != nil, failed != nil && failed.Reason == batchv1.JobReasonDeadlineExceeded:
 	case len(all) > 0:
-		s.Evicted = eviction(&all[0])
+		s.Evicted, s.OverLimit = eviction(&all[0]), overLimit(&all[0])
 	case s.Phase == Ended:
 		s.Evicted = podDeleted
 	}
@@ -104,19 +114,31 @@ const podDeleted = "the runner's pod was deleted"
 // eviction describes how a runner's pod was evicted or deleted, or returns "". The exit code does not reveal this, because a runner exits
 // with 0 on SIGTERM.
 func eviction(p *corev1.Pod) string {
-	for _, c := range p.Status.Conditions {
-		if c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue {
-			return sentence("the runner's pod was evicted", cmp.Or(c.Message, c.Reason))
-		}
-	}
-	switch {
-	case p.Status.Reason == "Evicted": // The kubelet sets no condition for a pod that exceeds its own storage limit.
+	switch c := podCondition(p, corev1.DisruptionTarget); {
+	case c != nil:
+		return sentence("the runner's pod was evicted", cmp.Or(c.Message, c.Reason))
+	case overLimit(p):
 		return sentence("the runner's pod was evicted", p.Status.Message)
 	case p.DeletionTimestamp != nil:
 		return podDeleted
 	default:
 		return ""
 	}
+}
+
+// overLimit reports whether a pod was evicted for exceeding its own storage limit. The kubelet sets no condition for that eviction.
+func overLimit(p *corev1.Pod) bool {
+	return p.Status.Reason == "Evicted" && podCondition(p, corev1.DisruptionTarget) == nil
+}
+
+// podCondition returns a pod's condition if it is true, and otherwise nil.
+func podCondition(p *corev1.Pod, t corev1.PodConditionType) *corev1.PodCondition {
+	for i, c := range p.Status.Conditions {
+		if c.Type == t && c.Status == corev1.ConditionTrue {
+			return &p.Status.Conditions[i]
+		}
+	}
+	return nil
 }
 
 // condition returns the first true condition of one of the types, or nil.
@@ -138,15 +160,14 @@ func (s *State) observePod(p *corev1.Pod, container string) {
 	if p.DeletionTimestamp != nil {
 		return
 	}
+	s.Pod = p.Name
 	for _, c := range p.Status.ContainerStatuses {
 		if c.Name != container {
 			continue
 		}
 		switch {
 		case c.State.Terminated != nil:
-			s.Phase, s.ExitedZero, s.StartTime = Ended, c.State.Terminated.ExitCode == 0, c.State.Terminated.StartedAt.Time
-			s.EndTime = c.State.Terminated.FinishedAt.Time
-			s.Message = ending(c.State.Terminated)
+			s.observeExit(c.State.Terminated)
 			return
 		case c.State.Running != nil:
 			s.Phase, s.StartTime, s.Message = Running, c.State.Running.StartedAt.Time, ""
@@ -158,14 +179,23 @@ func (s *State) observePod(p *corev1.Pod, container string) {
 		return
 	}
 	s.Message = waitsFor(p)
+	s.Launching = s.Message == "" && podCondition(p, corev1.PodInitialized) != nil
 }
 
-func ending(t *corev1.ContainerStateTerminated) string {
-	msg := fmt.Sprintf("the container terminated with exit code %d", t.ExitCode)
+// observeExit updates the state from the terminated container of the runner.
+func (s *State) observeExit(t *corev1.ContainerStateTerminated) {
+	s.Phase, s.ExitedZero, s.OutOfMemory = Ended, t.ExitCode == 0, t.Reason == "OOMKilled"
+	s.StartTime, s.EndTime = t.StartedAt.Time, t.FinishedAt.Time
+	s.Message = fmt.Sprintf("the container terminated with exit code %d", t.ExitCode)
 	if t.Reason != "" && t.Reason != "Error" && t.Reason != "Completed" {
-		msg += " (" + t.Reason + ")"
+		s.Message += " (" + t.Reason + ")"
 	}
-	return sentence(msg, t.Message)
+	if t.Reason == "StartError" || t.Reason == "ContainerCannotRun" { // The container never ran, so the message is the container runtime's.
+		s.Message = sentence(s.Message, t.Message)
+		return
+	}
+	log := strings.TrimSpace(t.Message)
+	s.LastLine = log[strings.LastIndexByte(log, '\n')+1:]
 }
 
 // waitsFor describes what prevents a pod from starting, or returns "" if nothing does.

@@ -109,7 +109,7 @@ func TestStateOfAJob(t *testing.T) {
 		"Evicted": {
 			reason: "the pod says why it has no containers",
 			job:    jobOf(with(batchv1.JobFailureTarget, "")), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "the node was low on memory"}}},
-			want: State{Phase: Ended, Quiet: true, Evicted: "the runner's pod was evicted: the node was low on memory", Message: "the runner's pod failed: Evicted: the node was low on memory"},
+			want: State{Phase: Ended, Quiet: true, OverLimit: true, Evicted: "the runner's pod was evicted: the node was low on memory", Message: "the runner's pod failed: Evicted: the node was low on memory"},
 		},
 		"InitContainerFailed": {
 			reason: "only that container's log has the cause",
@@ -268,5 +268,14 @@ func TestStateOfAMachine(t *testing.T) {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 			}
 		})
+	}
+}
+
+func TestTheLogOfAFailedRunnerIsNotInItsMessage(t *testing.T) {
+	exit := &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "OOMKilled", Message: "first line\nlast line\n"}
+	pod := corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "job", State: corev1.ContainerState{Terminated: exit}}}}}
+	s := OfJob(&batchv1.Job{}, []corev1.Pod{pod}, "job")
+	if s.Message != "the container terminated with exit code 137 (OOMKilled)" || s.LastLine != "last line" || !s.OutOfMemory {
+		t.Errorf("the state is %+v", s)
 	}
 }

@@ -14,7 +14,7 @@ import (
 // requests counts API requests. Its label values are bounded, because operations and results are constants of package api.
 var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "steading_runners_api_requests_total",
-	Help: "Requests to the servers of pools, by operation (version, jobs, runners, runner, registration_token, register, deregister, user) and by result.",
+	Help: "Requests to the servers of pools, by operation (version, jobs, runners, runner, registration_token, register, deregister, user, workflow, withdraw, fail) and by result.",
 }, []string{"operation", "result"})
 
 // pollAge describes the metric for the time since the last successful poll. It is computed at scrape time, because it must keep growing

@@ -9,6 +9,8 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -54,14 +56,38 @@ func TestInterruptedJobLosesOnlyItsRunnersRegistration(t *testing.T) {
 	g := boot(t, c)
 	job.waitFor("began")
 	until(t, "the runner is active", func() bool {
-		r, err := c.Runner(t.Context(), g.id)
+		r, err := c.Runner(t.Context(), g.ID)
 		return err == nil && r.Status == api.RunnerActive
 	})
 	must(t, repository.PushWorkflow(t.Context(), job.workflow()+"# again\n"))
-	until(t, "the registration is gone", func() bool { _, err := c.Runner(t.Context(), g.id); return errors.Is(err, api.ErrGone) })
+	until(t, "the registration is gone", func() bool { _, err := c.Runner(t.Context(), g.ID); return errors.Is(err, api.ErrGone) })
 	wantConclusion(t, repository, "cancelled")
 	job.resume()
 	job.waitFor("published")
+}
+
+func TestInterruptedJobIsFailedWithItsRunnersCredential(t *testing.T) {
+	t.Parallel()
+	job := pausedJob{t, t.TempDir()}
+	repository, c := push(t, "killed", job.workflow())
+	g := boot(t, c)
+	job.waitFor("began")
+	must(t, g.Process.Kill())
+	job.resume() // Let the orphaned step exit.
+	logged := regexp.MustCompile(`task (\d+) repo is `).FindStringSubmatch(g.said())
+	if logged == nil {
+		t.Fatal("the runner has not logged its task")
+	}
+	task, err := strconv.ParseInt(logged[1], 10, 64)
+	must(t, err)
+	must(t, c.Fail(t.Context(), g.Registration, task, "the node was drained", time.Now()))
+	wantConclusion(t, repository, "failure")
+	until(t, "the second job waits", func() bool { jobs := queue(t, c, nil); return len(jobs) == 1 && jobs[0].Name == "second" })
+	jobs, err := repository.Jobs(t.Context())
+	must(t, err)
+	if log, err := repository.Log(t.Context(), jobs[0]); !strings.Contains(log, "the node was drained") {
+		t.Errorf("the job's log does not name the cause: %v\n%s", err, log)
+	}
 }
 
 func TestInterruptedJobFailsAtItsTimeoutAndTheNextIsQueued(t *testing.T) {

@@ -43,7 +43,7 @@ jobs:
     - run: test "$(stat -c '%U %a' /run/steading-disc/runner.json)" = 'runner 400'
   second: {needs: first, runs-on: debian, steps: [{run: "true"}]}
 `)
-	mg, id, disc := register(t, c, "debian")
+	mg, r, disc := register(t, c, "debian")
 	must(t, os.Chmod(filepath.Join(disc, "runner.json"), 0o644)) // A Secret's files have this mode, so the guest must restrict it.
 	bootUntilOff := func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
@@ -53,7 +53,7 @@ jobs:
 
 	bootUntilOff(t)
 	wantConclusion(t, repository, "success")
-	if _, err := c.Runner(t.Context(), id); !errors.Is(err, api.ErrGone) {
+	if _, err := c.Runner(t.Context(), r.ID); !errors.Is(err, api.ErrGone) {
 		t.Fatalf("after its job the runner is not gone: %v", err)
 	}
 	t.Run("WithASpentCredential", bootUntilOff)

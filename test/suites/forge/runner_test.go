@@ -22,13 +22,13 @@ import (
 // A guest is the real runner process, started from a pool's disc as a virtual machine's script would start it.
 type guest struct {
 	*exec.Cmd
-	id  int64
+	api.Registration
 	log string
 }
 
-// register registers a runner for a pool of virtual machines. It returns the RunnerInstance, the runner's ID, and the directory with the
+// register registers a runner for a pool of virtual machines. It returns the RunnerInstance, the registration, and the directory with the
 // files of its disc.
-func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) (mg *v1alpha1.RunnerInstance, id int64, disc string) {
+func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) (mg *v1alpha1.RunnerInstance, r api.Registration, disc string) {
 	t.Helper()
 	r, err := c.Register(t.Context(), "guest", "")
 	must(t, err)
@@ -45,15 +45,15 @@ func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1
 	for name, content := range runnerobjects.Credentials(mg, runnerobjects.Registration(r)).Data {
 		must(t, os.WriteFile(filepath.Join(disc, name), content, 0o400))
 	}
-	return mg, r.ID, disc
+	return mg, r, disc
 }
 
 // boot starts a runner with the label "box".
 func boot(t *testing.T, c *api.Client, edits ...func(*v1alpha1.RunnerConfig)) *guest {
 	t.Helper()
-	_, id, disc := register(t, c, "box", edits...)
+	_, r, disc := register(t, c, "box", edits...)
 	home := t.TempDir()
-	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../../package/images/guest/steading-runner", disc), id: id, log: filepath.Join(home, "log")}
+	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../../package/images/guest/steading-runner", disc), Registration: r, log: filepath.Join(home, "log")}
 	log, err := os.Create(g.log)
 	must(t, err)
 	defer log.Close() //nolint:errcheck // The runner has its own file descriptor.
@@ -124,7 +124,7 @@ jobs:
 	g := boot(t, c)
 	must(t, g.Wait())
 	wantConclusion(t, repository, "success")
-	if _, err := c.Runner(t.Context(), g.id); !errors.Is(err, api.ErrGone) {
+	if _, err := c.Runner(t.Context(), g.ID); !errors.Is(err, api.ErrGone) {
 		t.Errorf("after its job the runner is not gone: %v", err)
 	}
 	until(t, "the second job waits for a runner of its own", func() bool {
@@ -146,10 +146,10 @@ jobs:
 `, dir))
 	g := boot(t, c)
 	until(t, "the step runs", func() bool { _, err := os.Stat(filepath.Join(dir, "began")); return err == nil })
-	if jobs := queue(t, c, nil); len(jobs) != 1 || jobs[0].Status != api.JobRunning || jobs[0].RunnerID != g.id {
-		t.Errorf("the queue is %+v, want a job of runner %d", jobs, g.id)
+	if jobs := queue(t, c, nil); len(jobs) != 1 || jobs[0].Status != api.JobRunning || jobs[0].RunnerID != g.ID {
+		t.Errorf("the queue is %+v, want a job of runner %d", jobs, g.ID)
 	}
-	if r, err := c.Runner(t.Context(), g.id); err != nil || r.Status == api.RunnerOffline || len(r.Labels) != 1 || r.Labels[0] != "box" {
+	if r, err := c.Runner(t.Context(), g.ID); err != nil || r.Status == api.RunnerOffline || len(r.Labels) != 1 || r.Labels[0] != "box" {
 		t.Errorf("the runner is %+v, %v", r, err)
 	}
 	must(t, g.Process.Signal(syscall.SIGTERM))

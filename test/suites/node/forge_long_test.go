@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -28,7 +29,7 @@ func TestForgeRunsWorkflows(t *testing.T) {
 	beginLong(t)
 	typed(t, "platform forge")
 	t.Run("SideBySide", func(t *testing.T) {
-		sideBySide(t, map[string]func(*testing.T){"Cache": forgeCache, "CutShort": forgeCutShort, "Docker": dockerDaemons})
+		sideBySide(t, map[string]func(*testing.T){"Cache": forgeCache, "CutShort": forgeCutShort, "Docker": dockerDaemons, "Reusable": forgeReusable})
 	})
 	t.Run("Kills", forgeKills)
 }
@@ -44,15 +45,21 @@ type project struct {
 // newProject creates a project whose tenant, repository and runner label all have the given name.
 func newProject(t *testing.T, name string, edit func(*steading.RunnerPoolSpec)) *project {
 	t.Helper()
+	return newProjectOn(t, suite.Forge.Server, "write:organization", name, edit)
+}
+
+// newProjectOn is like newProject, for a given server and a token with the given permission.
+func newProjectOn(t *testing.T, server *gitea.Server, permission, name string, edit func(*steading.RunnerPoolSpec)) *project {
+	t.Helper()
 	p := &project{T: t, pool: &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(name), Name: "ci"}}}
 	var err error
-	p.Repository, err = suite.Forge.NewRepository(t.Context(), name)
+	p.Repository, err = server.NewRepository(t.Context(), name)
 	p.must(err)
-	p.token, err = suite.Forge.NewToken(t.Context(), "write:organization")
+	p.token, err = server.NewToken(t.Context(), permission)
 	p.must(err)
 	p.pool.Spec = steading.RunnerPoolSpec{
 		Gitea: &steading.ForgejoServer{
-			URL: suite.Forge.URL, CABundle: suite.Forge.CA, Scope: steading.ForgejoScope{Organization: gitea.Organization},
+			URL: server.URL, CABundle: server.CA, Scope: steading.ForgejoScope{Organization: gitea.Organization},
 			TokenSecretRef: steading.TokenSecretReference{Name: "pat", Key: steading.DefaultTokenKey},
 		},
 		Labels: []string{name}, JobNamespace: name + "-jobs", MaxRunners: 2, PollIntervalSeconds: 5, StartupTimeoutSeconds: 600, JobTimeoutSeconds: 3600,
@@ -189,7 +196,7 @@ func forgeCutShort(t *testing.T) {
 	p.want("cancelled", "in_progress", "waiting")
 	suite.WantGone(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: spare.Namespace, Name: names.RunnerCredentials(spare.Labels[names.LabelRunner])}})
 	p.must(suite.Admin.Delete(t.Context(), p.pod(true), client.GracePeriodSeconds(15)))
-	p.want("cancelled", "failure", "waiting") // Gitea does not start jobs that depend on a zombie job.
+	p.want("cancelled", "failure", "skipped") // Gitea resolves the dependent job only after a report, and not for a zombie job.
 	waitForEnds(t, p.pool, forgejov1.RunnerEvicted, 1)
 
 	// Suspend the pool. The next spare runner must be stopped, and its registration deleted.
@@ -197,6 +204,41 @@ func forgeCutShort(t *testing.T) {
 	harness.Change(t, &suite, p.pool, func(pool *steading.RunnerPool) { pool.Spec.Suspend = true })
 	waitForEnds(t, p.pool, forgejov1.Drained, 1)
 	deletePool(t, p.pool)
+}
+
+// ownServer starts a Gitea that no other test's pool polls. It has Gitea's default zombie timeout.
+func ownServer(t *testing.T) *gitea.Server {
+	t.Helper()
+	server, err := gitea.Start(t.Context(), gitea.Options{Logs: t.TempDir(), Host: suite.Plane.Address(), ZombieTimeout: 10 * time.Minute})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(server.Stop)
+	return server
+}
+
+// forgeReusable calls a reusable workflow, whose job needs the label of the younger of two pools.
+func forgeReusable(t *testing.T) {
+	server := ownServer(t)
+	var projects []*project
+	for _, name := range []string{"older", "younger"} {
+		p := newProjectOn(t, server, "all", name, func(*steading.RunnerPoolSpec) {})
+		typed(t, "kubectl wait -n tenant-"+name+" --timeout=5m --for=condition=Ready runnerpool/ci")
+		projects = append(projects, p)
+	}
+	p := projects[0]
+	_, err := p.Commit(t.Context(), "main", "", map[string]string{
+		".gitea/workflows/ci.yaml":    "on: push\njobs:\n  call: {uses: ./.gitea/workflows/build.yaml}\n",
+		".gitea/workflows/build.yaml": "on: workflow_call\njobs:\n  build: {runs-on: younger, steps: [{run: 'echo \"pod $(hostname)\"'}]}\n",
+	})
+	p.must(err)
+	if logs := p.want("success"); !strings.Contains(logs, "pod younger-ci-") {
+		t.Errorf("the job did not run in the pool with its label:\n%s", logs)
+	}
+	for _, p := range projects {
+		suite.Delete(t, p.pool)
+		suite.WantGone(t, p.pool)
+	}
 }
 
 // forgeKills runs a job matrix in which one job fails, while the Gitea server and the provider are killed.

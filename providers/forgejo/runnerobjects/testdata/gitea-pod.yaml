@@ -48,6 +48,7 @@ spec:
         image: node:22
         name: job
         resources: {}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /steading/bin
           name: steading-runner
@@ -100,7 +101,7 @@ status: {}
 apiVersion: v1
 data:
   ca.crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCg==
-  config.yml: Y2FjaGU6CiAgaG9zdDogMTI3LjAuMC4xCnJ1bm5lcjoKICBmZXRjaF9pbnRlcnZhbF9tYXg6IDJzCiAgZmlsZTogL3N0ZWFkaW5nL2NyZWRlbnRpYWxzL3J1bm5lci5qc29uCiAgcmVwb3J0X2Nsb3NlX3RpbWVvdXQ6IDIwcwogIHNodXRkb3duX3RpbWVvdXQ6IDEyMDAwcwogIHRpbWVvdXQ6IDExNDAwcwo=
+  config.yml: Y2FjaGU6CiAgaG9zdDogMTI3LjAuMC4xCnJ1bm5lcjoKICBmZXRjaF9pbnRlcnZhbF9tYXg6IDJzCiAgZmV0Y2hfdGltZW91dDogNjBzCiAgZmlsZTogL3N0ZWFkaW5nL2NyZWRlbnRpYWxzL3J1bm5lci5qc29uCiAgcmVwb3J0X2Nsb3NlX3RpbWVvdXQ6IDIwcwogIHNodXRkb3duX3RpbWVvdXQ6IDEyMDAwcwogIHRpbWVvdXQ6IDExNDAwcwo=
   runner.json: eyJpZCI6MTcsInV1aWQiOiIzYzFkMmI1Mi0wYzVmLTRkNWYtOWQzYS02YjBkM2ExZjdjMTEiLCJuYW1lIjoiYWNtZS1saW51eC00a3g5dmIybSIsInRva2VuIjoiNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMyIsImFkZHJlc3MiOiJodHRwczovL2dpdC5leGFtcGxlLmNvbSIsImxhYmVscyI6WyJkb2NrZXI6aG9zdCIsImxpbnV4LWFtZDY0Omhvc3QiXSwiZXBoZW1lcmFsIjp0cnVlfQ==
 immutable: true
 kind: Secret

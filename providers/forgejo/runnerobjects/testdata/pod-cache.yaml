@@ -51,6 +51,7 @@ spec:
         image: node:22
         name: job
         resources: {}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /steading/bin
           name: steading-runner
@@ -168,7 +169,7 @@ status: {}
 ---
 apiVersion: v1
 data:
-  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VydmVyOiBodHRwOi8vY2FjaGUtYWNtZS1saW51eC5hY21lLWNpLnN2Yzo4MDg4LwogIHNlY3JldF91cmw6IGZpbGU6Ly8vc3RlYWRpbmcvY2FjaGUvc2VjcmV0CmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCnJ1bm5lcjoKICByZXBvcnRfcmV0cnk6CiAgICBtYXhfZGVsYXk6IDEwcwogICAgbWF4X3JldHJpZXM6IDkwCg==
+  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VydmVyOiBodHRwOi8vY2FjaGUtYWNtZS1saW51eC5hY21lLWNpLnN2Yzo4MDg4LwogIHNlY3JldF91cmw6IGZpbGU6Ly8vc3RlYWRpbmcvY2FjaGUvc2VjcmV0CmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCnJ1bm5lcjoKICBmZXRjaF90aW1lb3V0OiA2MHMKICByZXBvcnRfcmV0cnk6CiAgICBtYXhfZGVsYXk6IDEwcwogICAgbWF4X3JldHJpZXM6IDkwCg==
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

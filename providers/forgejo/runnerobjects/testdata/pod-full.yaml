@@ -62,6 +62,7 @@ spec:
             memory: 4Gi
           requests:
             cpu: 500m
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /work
           name: work
@@ -132,7 +133,7 @@ status: {}
 ---
 apiVersion: v1
 data:
-  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
+  config.yml: cnVubmVyOgogIGZldGNoX3RpbWVvdXQ6IDYwcwogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

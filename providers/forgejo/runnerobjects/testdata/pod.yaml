@@ -48,6 +48,7 @@ spec:
         image: node:22
         name: job
         resources: {}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /steading/bin
           name: steading-runner
@@ -97,7 +98,7 @@ status: {}
 ---
 apiVersion: v1
 data:
-  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
+  config.yml: cnVubmVyOgogIGZldGNoX3RpbWVvdXQ6IDYwcwogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

@@ -69,7 +69,7 @@ spec:
 ---
 apiVersion: v1
 data:
-  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
+  config.yml: cnVubmVyOgogIGZldGNoX3RpbWVvdXQ6IDYwcwogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
   label: ZG9ja2VyOmhvc3QKbGludXgtYW1kNjQ6aG9zdAo=
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
   url: aHR0cHM6Ly9naXQuZXhhbXBsZS5jb20=

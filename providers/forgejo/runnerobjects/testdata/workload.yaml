@@ -78,7 +78,7 @@ status:
 apiVersion: v1
 data:
   ca.crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCg==
-  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAKICB0aW1lb3V0OiAyMTYwMHMK
+  config.yml: cnVubmVyOgogIGZldGNoX3RpbWVvdXQ6IDYwcwogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAKICB0aW1lb3V0OiAyMTYwMHMK
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

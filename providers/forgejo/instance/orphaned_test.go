@@ -1,0 +1,103 @@
+package instance
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+)
+
+// renamedWorld returns a world whose runner is idle in the organization "old". That organization is then renamed to "new", and the pool
+// successfully polls the organization with the given name.
+func renamedWorld(t *testing.T, polled string) *world {
+	t.Helper()
+	w := newWorld(t)
+	token, err := w.forgejo.AddToken("root", "all")
+	must(t, err)
+	w.organizations = map[string]*api.Client{}
+	for _, o := range []string{"old", "new", "other"} {
+		w.organizations[o], err = api.New(api.Config{URL: w.url, Token: token, Scope: api.Organization(o)})
+		must(t, err)
+		t.Cleanup(w.organizations[o].Close)
+	}
+	must(t, w.forgejo.AddOrganization("old", "root"))
+	must(t, w.forgejo.AddOrganization("other", "root"))
+	must(t, w.forgejo.AddRepository("old", "web", false))
+	pool := &v1alpha1.Runner{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "acme-linux"}}
+	pool.Spec.ForProvider.Settings.Forgejo = steading.ForgejoServer{URL: w.url, Scope: steading.ForgejoScope{Organization: polled}}
+	pool.Status.Conditions = []xpv2.Condition{{Type: steading.ConditionQueueWatched, Status: corev1.ConditionTrue}}
+	must(t, w.Create(t.Context(), pool))
+	w.api = w.organizations["old"]
+	w.ready(func(mg *v1alpha1.RunnerInstance) {
+		mg.Spec.ForProvider.Pool.UID = pool.UID
+		mg.Spec.ForProvider.Config.Forgejo.Scope = steading.ForgejoScope{Organization: "old"}
+	})
+	must(t, w.forgejo.RenameOrganization("old", "new"))
+	w.repository = "new/web"
+	return w
+}
+
+// retryAfter advances the clock, polls, and reconciles a runner whose reconciles may fail.
+func (w *world) retryAfter(d time.Duration) {
+	w.clock.Step(d)
+	w.poll()
+	for range 3 {
+		_, _ = w.reconcile()
+	}
+}
+
+func TestARunnerFollowsARenamedOrganization(t *testing.T) {
+	w := renamedWorld(t, "new")
+	task := w.take()
+	w.drain()
+	w.retryAfter(time.Second)
+	if st := w.status(); st.State != v1alpha1.StateActive || st.Reason != "" {
+		t.Fatalf("the runner's job was not noticed: %+v", st)
+	}
+	w.report(task, "RESULT_SUCCESS")
+	w.podEnds(0)
+	w.retryAfter(time.Second)
+	if st := w.status(); st.Reason != v1alpha1.RunnerConsumed || !st.Released {
+		t.Errorf("the status is %+v", st)
+	}
+	w.wantLetGo(false, "")
+}
+
+func TestAnOrphanedRunnerCountsAsBusy(t *testing.T) {
+	for want, end := range map[v1alpha1.RunnerReason]func(*world){
+		v1alpha1.RunnerConsumed: func(w *world) { w.podEnds(0); w.retryAfter(0) },
+		v1alpha1.JobTimeout:     func(w *world) { w.retryAfter(time.Minute); w.killPods(); w.retryAfter(0) },
+	} {
+		t.Run(string(want), func(t *testing.T) {
+			w := renamedWorld(t, "other")
+			w.take()
+			w.drain()
+			w.retryAfter(0)
+			w.retryAfter(59 * time.Minute)
+			if st := w.status(); st.Reason != "" || slices.Contains(w.calls, "patch Job") {
+				t.Fatalf("the runner was stopped during its job: %+v", st)
+			}
+			end(w)
+			if st := w.status(); st.Reason != want || !st.Released {
+				t.Errorf("the status is %+v", st)
+			}
+			w.wantLetGo(true, "registration ")
+		})
+	}
+}
+
+func TestARunnerIsNotOrphanedWhileItsPoolKeepsTheScope(t *testing.T) {
+	w := renamedWorld(t, "old")
+	w.podEnds(0)
+	w.retryAfter(3 * time.Hour)
+	if st := w.status(); st.Reason != "" {
+		t.Errorf("the status is %+v", st)
+	}
+}
