@@ -24,11 +24,14 @@ type mariaDB struct {
 	failed *failures
 }
 
+// mariaDBPasswords lists the variables that may hold the root password.
+var mariaDBPasswords = []string{"MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "MYSQL_PWD"}
+
 func newMariaDB(t Target) mariaDB {
 	host, port := t.address("")
 	user := cmp.Or(t.setting("MARIADB_ROOT_USER"), "root")
 	return mariaDB{
-		target:  t.with("MYSQL_PWD=" + t.setting("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "MYSQL_PWD")),
+		target:  t.with("MYSQL_PWD=" + t.setting(mariaDBPasswords...)),
 		program: "mariadb", accounts: "mysql.global_priv", failed: &failures{},
 		connection: []string{
 			"--no-defaults", "--protocol=tcp", "--host=" + host, "--port=" + port, "--user=" + user,
@@ -70,7 +73,7 @@ func (m mariaDB) Login(ctx context.Context) error {
 	case mariaDBNotReady.MatchString(err.Error()):
 		return fmt.Errorf("%w: %w", ErrNotReady, err)
 	case strings.Contains(err.Error(), "ERROR 1045"):
-		return damagedError{fmt.Errorf("the chart's root password does not match the database's root password: change one so that they match: %w", err)}
+		return damagedError{m.target.wrongPassword(err, mariaDBPasswords...)}
 	case m.program == "mariadb" && (m.target.lookPath(m.program) == "" || strings.Contains(err.Error(), "ERROR 1146")):
 		return fmt.Errorf("%w; if the server is MySQL, use the recipe mysql", err)
 	default:

@@ -33,10 +33,16 @@ type postgres struct {
 // need a large /dev/shm. Commits do not wait for a synchronous replica, because replicas are stopped during the restore.
 const restoreOptions = " -c max_parallel_maintenance_workers=0 -c synchronous_commit=local"
 
+// The variables that may hold the password of the configured role, and that of the role postgres.
+var (
+	postgresPasswords      = []string{"POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "PGPASSWORD"}
+	postgresAdminPasswords = []string{"POSTGRES_POSTGRES_PASSWORD", "POSTGRESQL_POSTGRES_PASSWORD"}
+)
+
 func newPostgres(t Target) *postgres {
 	chartUser := cmp.Or(t.setting("POSTGRES_USER", "POSTGRESQL_USERNAME", "PGUSER"), "postgres")
-	user, password := chartUser, t.setting("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "PGPASSWORD")
-	if admin := t.setting("POSTGRES_POSTGRES_PASSWORD", "POSTGRESQL_POSTGRES_PASSWORD"); admin != "" {
+	user, password := chartUser, t.setting(postgresPasswords...)
+	if admin := t.setting(postgresAdminPasswords...); admin != "" {
 		user, password = "postgres", admin
 	}
 	host, port := t.address(t.getenv("PGPORT"))
@@ -76,7 +82,7 @@ func (p *postgres) Login(ctx context.Context) error {
 		case postgresNotReady.MatchString(err.Error()):
 			return fmt.Errorf("%w: %w", ErrNotReady, err)
 		case strings.Contains(err.Error(), "authentication failed"):
-			return damagedError{fmt.Errorf("the chart's password does not match the database's password: change one so that they match: %w", err)}
+			return damagedError{p.target.wrongPassword(err, slices.Concat(postgresAdminPasswords, postgresPasswords)...)}
 		default:
 			first = cmp.Or(first, err)
 		}

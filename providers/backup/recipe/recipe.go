@@ -145,6 +145,15 @@ func (t Target) setting(names ...string) string {
 	return ""
 }
 
+// wrongPassword returns the error for a rejected password. It names the first of the given variables that is set, like [Target.setting].
+func (t Target) wrongPassword(cause error, variables ...string) error {
+	source := "none of " + strings.Join(variables, ", ") + " is set"
+	if i := slices.IndexFunc(variables, func(name string) bool { return t.setting(name) != "" }); i >= 0 {
+		source = "from " + variables[i]
+	}
+	return fmt.Errorf("the configured password does not match the database's password (%s): change one so that they match: %w", source, cause)
+}
+
 // address returns the server's host and port. The port is the first of these that is set: the data store's "port" option, the Service's
 // port in t.Host, containerPort, and the recipe's default port.
 func (t Target) address(containerPort string) (host, port string) {

@@ -31,6 +31,9 @@ type redis struct {
 	tls    *tls.Config
 }
 
+// redisPasswords lists the variables that may hold the password.
+var redisPasswords = []string{"REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH"}
+
 func newRedis(t Target) (Recipe, error) {
 	config, err := t.tlsConfig()
 	return redis{t, config}, err
@@ -58,11 +61,11 @@ func (r redis) connect(ctx context.Context) (*redisConn, error) {
 	}
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
 	c := &redisConn{respReader{bufio.NewReaderSize(conn, 64<<10)}, bufio.NewWriterSize(conn, 64<<10), func() { stop(); _ = conn.Close() }}
-	if password := r.target.setting("REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH"); password != "" {
+	if password := r.target.setting(redisPasswords...); password != "" {
 		// Tolerate "ERR AUTH": the official image ignores these variables, so its server may have no password.
 		if _, err := c.call("AUTH", password); err != nil && !refusedWith(err, "ERR AUTH") {
 			c.close()
-			return nil, fmt.Errorf("the chart's password does not match the database's password: change one so that they match: %w", err)
+			return nil, r.target.wrongPassword(err, redisPasswords...)
 		}
 	}
 	return c, nil
