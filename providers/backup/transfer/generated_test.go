@@ -14,7 +14,8 @@ func TestARestoreInPlaceNeedsMatchingGeneratedSecrets(t *testing.T) {
 
 	w := exported(t, &lostwrites.Line{}, source.bucket.Objects())
 	w.runtime.generated = map[string][]byte{"A": []byte("two")}
-	w.want(w.restore("refused", "first").Progress, v1alpha1.Failed, "another value of A than", "clone", "no data was changed")
+	w.want(w.restore("refused", "first").Progress, v1alpha1.Failed, "another value of A than", "no data was changed",
+		"clone acme/dev NEW --from first", "delete acme/dev, and then kubectl steading clone acme/dev dev --from first")
 	w.wantData("two")
 
 	w.runtime.generated = map[string][]byte{"A": []byte("one"), "C": []byte("two")}

@@ -75,7 +75,7 @@ func HandToTask(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle) er
 	if err != nil {
 		return err
 	}
-	if err := checkGenerated(ctx, r, saved.Generated()); err != nil {
+	if err := checkGenerated(ctx, r, b.ID, saved.Generated()); err != nil {
 		return err
 	}
 	noteMissingGenerated(r, saved.Generated())

@@ -15,7 +15,7 @@ import (
 
 // checkGenerated rejects a bundle whose data was written with other generated secrets than the environment has. Replacing the environment's
 // values instead would invalidate its own backups, and the data that the restore leaves in place.
-func checkGenerated(ctx context.Context, r *reconciliation.Run, saved generatedsecrets.Values) error {
+func checkGenerated(ctx context.Context, r *reconciliation.Run, bundleID string, saved generatedsecrets.Values) error {
 	if len(saved) == 0 {
 		return nil
 	}
@@ -25,8 +25,11 @@ func checkGenerated(ctx context.Context, r *reconciliation.Run, saved generateds
 	if len(conflicts) == 0 {
 		return err
 	}
+	export, source, _ := names.BundleOf(bundleID)
 	return failure.New(failure.ClaimDiffers, "the backup's data was written with another value of %s than this environment has. "+
-		"Restore the backup into a new environment with kubectl steading clone", strings.Join(conflicts, ", "))
+		"To restore it under another name, run kubectl steading clone %[2]s/%[5]s NEW --from %[4]s. "+
+		"To keep the name and discard the current data, run kubectl steading delete %[2]s/%[3]s, and then kubectl steading clone %[2]s/%[5]s %[3]s --from %[4]s",
+		strings.Join(conflicts, ", "), r.Tenant(), r.Environment.Name, export, source)
 }
 
 // noteMissingGenerated adds a note if the claim refers to generated secrets that the bundle's data was written without.
