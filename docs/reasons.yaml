@@ -549,7 +549,7 @@ NoDestination:
 BundleRefused:
   conditions: [Restored]
   means: The backup is missing or damaged, belongs to another tenant, or does not match the claim. Nothing was created.
-  do: Correct `spec.from`, or what the message names. Remove `spec.from` to start empty.
+  do: Correct what the message names, or delete the environment and clone another backup. Without `spec.from`, the environment starts empty.
 Restoring:
   conditions: [Restored]
   class: wait
@@ -593,7 +593,7 @@ OnSchedule:
 ExportFailed:
   conditions: [BackedUp, DeletionSaved, DeletionBlocked]
   means: The last backup of an environment failed.
-  do: Fix the cause in the message. A completed TenantExport clears the failure in `BackedUp`, and a backup before a deletion is retried.
+  do: Fix the cause in the message. A completed TenantExport clears the failure in `BackedUp`. The last backup before a deletion is retried, but a backup that a user requested is not.
 Exporting:
   conditions: [DeletionSaved]
   class: wait

@@ -45,6 +45,10 @@ rules:
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports, tenantrestores]
   verbs: [create, get]
+# A deletion waits for the backups that were requested before it.
+- apiGroups: [backup.steading.dev]
+  resources: [tenantexports]
+  verbs: [list]
 # Uncached reads by name.
 - apiGroups: [runtime.steading.dev]
   resources: [boundaries, clusters, edges, homes, ledgers]

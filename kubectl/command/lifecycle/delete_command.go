@@ -35,7 +35,7 @@ If the Tenant sets backup.keepDeleted, each environment gets a final backup firs
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask for confirmation")
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete the environment even if GitOps manages it")
 	cmd.Flags().BoolVar(&o.IgnoreNotFound, "ignore-not-found", false, "Treat an environment that does not exist as deleted")
-	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "Skip the final backup, or stop waiting for it")
+	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "Skip the final backup, and stop waiting for any backup")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
 	return cmd

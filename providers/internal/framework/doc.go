@@ -40,7 +40,7 @@
 //   - Package ensure compares Kubernetes objects with their desired state, and repairs them.
 //   - A deletion waits for its [Dependents], and watches them with [Gone]. It reports progress on the claim with
 //     [ClaimReporter.WaitingFor], or with [ClaimReporter.DeletionBlocked] if a user has to act.
-//   - A kind that holds an environment's data sets [Managed.Spared] from [AwaitsLastBackup].
+//   - A kind that holds an environment's data sets [Managed.Spared], to wait for backups: see [AwaitsLastBackup].
 //
 // A controller that does not fit [External], such as one that decides for a whole tenant, passes its own reconciler to a [Controller].
 //

@@ -11,6 +11,7 @@
 //  3. It starts again if another deployment precedes its pause: [Superseded].
 //  4. Deployments wait during the pause: [BlocksDeployments].
 //  5. The pause ends without waiting for workloads that only a deployment can repair: [Rollout.Resumed].
+//  6. A deletion or an expiry waits for the backups that users requested before it: [Deletion.Awaited].
 //
 // docs/use/pauses.md has the same rule as a table.
 package precedence

@@ -23,6 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/pendingbackups"
 )
 
 // Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
@@ -61,7 +62,8 @@ func Setup(mgr ctrl.Manager, o framework.Options, clusterSet *clusterclient.Set)
 }
 
 func (c *connector) spared(ctx context.Context, mg *v1alpha1.Boundary) (bool, error) {
-	return framework.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
+	p := mg.Spec.ForProvider
+	return pendingbackups.Environment{Cache: c.cache, Uncached: c.system, Identity: p.Identity, Claim: p.Claim}.SparesAndReports(ctx, mg, c.o.Claims)
 }
 
 // boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.

@@ -16,15 +16,17 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/pendingbackups"
 )
 
 // uninstallAttempts is the number of failed uninstalls after which the controller gives up, if the namespace is about to be deleted.
 // Deleting the namespace then removes the release.
 const uninstallAttempts = 3
 
-// spared reports whether the release must stay installed for the environment's final backup.
+// spared reports whether the release must stay installed for a backup of the deleted environment.
 func (c *connector) spared(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
-	return framework.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
+	p := mg.Spec.ForProvider
+	return pendingbackups.Environment{Cache: c.client, Uncached: c.system, Identity: p.Identity, Claim: p.Claim}.Spares(ctx, mg)
 }
 
 // observeDeletion tracks the uninstall. It returns Missing once Helm has no record that belongs to this environment, or the namespace is

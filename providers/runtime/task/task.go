@@ -10,6 +10,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -21,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/pendingbackups"
 	"github.com/steading-dev/steading/providers/runtime/secretstore"
 )
 
@@ -104,9 +106,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (framework.St
 	return framework.CurrentIf(!e.seen.Frozen() && !resuming && framework.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
 }
 
-// isBeingDeleted reports whether the Boundary or a Release is being deleted, and is not retained for the environment's final backup.
-func (e *external) isBeingDeleted(ctx context.Context, mg metav1.Object) (bool, error) {
-	spared, err := framework.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
+// isBeingDeleted reports whether the Boundary or a Release is being deleted, and is not retained for a backup.
+func (e *external) isBeingDeleted(ctx context.Context, mg resource.Managed) (bool, error) {
+	spared, err := pendingbackups.Environment{Cache: e.system, Uncached: e.uncached, Identity: e.want.Identity, Claim: e.want.Claim}.Spares(ctx, mg)
 	return meta.WasDeleted(mg) && !spared, err
 }
 

@@ -92,6 +92,9 @@ func testPausesEnd(t *testing.T) {
 	next := NewExport("next", other)
 	suite.Create(t, next)
 	until(t, next, func() bool { return strings.Contains(next.Status.Message, "waiting for its turn") })
+	harness.Change(t, suite, e, func(e *steading.Environment) { // Otherwise the deletion would wait for the stalled export.
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationSkipFinalExport, "true")
+	})
 	remove(t, e)
 	w.Await(t, export, backupv1.Failed)
 	suite.WantGone(t, task)

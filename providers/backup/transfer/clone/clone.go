@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
@@ -85,13 +86,16 @@ func (c clone) observe(ctx context.Context) error {
 
 // retryRefusal turns the rejection of a backup bundle into a retry instead of a final failure, because the Environment, the Tenant or the
 // bucket may change.
-func (c clone) retryRefusal(err error) error {
+func (c clone) retryRefusal(ctx context.Context, err error) error {
 	reason := failure.Reason(err)
 	if reason == "" || c.Status.Bundle != "" {
 		return err
 	}
 	c.Status.Reason = steading.ReasonBundleRefused
 	c.Status.Message = fmt.Sprintf("spec.from is refused (%s): %v", reason, err)
+	if errors.Is(err, catalog.ErrNoBundle) {
+		c.Status.Message = c.explainMissing(ctx, c.Status.Message)
+	}
 	c.Status.Again = time.Minute
 	return nil
 }

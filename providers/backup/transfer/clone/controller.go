@@ -84,7 +84,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	reopen(mg)
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
 	c := clone{Run: e.platform.Start(mg, v1alpha1.OriginKind, mg.Spec.ForProvider.Claim, p), origin: mg}
-	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(c.step(ctx)) }))
+	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(ctx, c.step(ctx)) }))
 	switch p.Phase {
 	case v1alpha1.Complete:
 		framework.MarkReady(mg)

@@ -51,6 +51,7 @@ func advance(ctx context.Context, p *reconciliation.Platform, req reconcile.Requ
 	}
 	x := newExport(p, owner, &all[i])
 	again := x.Advance(ctx, func(ctx context.Context) error { return x.retryAfterLock(x.retryWithoutFailedDump(x.step(ctx))) })
+	x.OrderAfterDeletion(ctx)
 	measure(owner.Namespace, all[i], x.runs(ctx))
 	return again, nil
 }
@@ -58,7 +59,7 @@ func advance(ctx context.Context, p *reconciliation.Platform, req reconcile.Requ
 func chooseEnvironments(ctx context.Context, p *reconciliation.Platform, owner *v1alpha1.TenantExport) error {
 	chosen := slices.Clone(owner.Spec.Environments)
 	if len(chosen) == 0 {
-		claims, err := p.Environments(ctx, owner.Namespace)
+		claims, err := p.Environments(ctx, owner)
 		if err != nil {
 			return err
 		}

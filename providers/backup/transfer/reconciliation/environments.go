@@ -5,24 +5,27 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Environments returns the environments in a tenant's namespace that a backup or restore of all environments includes.
-func (p *Platform) Environments(ctx context.Context, namespace string) ([]steading.Environment, error) {
-	claims := &steading.EnvironmentList{}
+// Environments returns the environments that a TenantExport or TenantRestore of all environments includes.
+func (p *Platform) Environments(ctx context.Context, request client.Object) ([]steading.Environment, error) {
+	namespace, claims := request.GetNamespace(), &steading.EnvironmentList{}
 	if err := p.Uncached.List(ctx, claims, client.InNamespace(namespace)); err != nil {
 		return nil, errors.Wrap(err, "cannot list the environments")
 	}
 	schedule, err := p.readSchedule(ctx, namespace)
-	return slices.DeleteFunc(claims.Items, func(c steading.Environment) bool {
-		return meta.WasDeleted(&c) || schedule.IsScratch(c.Name) || c.Spec.Builder != nil
-	}), err
+	included := slices.DeleteFunc(claims.Items, func(c steading.Environment) bool {
+		late, unknown := p.missesDeletion(ctx, request, &c, &runtimev1.Release{})
+		err = errors.Join(err, unknown)
+		return late || schedule.IsScratch(c.Name) || c.Spec.Builder != nil
+	})
+	return included, err
 }
 
 // ReadRehearsal sets Rehearsal if the environment is the scratch environment of its tenant's schedule.

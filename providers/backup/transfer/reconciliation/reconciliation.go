@@ -7,7 +7,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -126,22 +125,22 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	if err != nil || cmp.Or(uid, r.Claim.UID) != r.Claim.UID {
 		err = r.Uncached.Get(ctx, key, r.Claim)
 	}
+	missing := failure.New(failure.NoEnvironment, "there is no Environment %s in namespace %s", key.Name, key.Namespace)
 	switch {
-	case kerrors.IsNotFound(err) || meta.WasDeleted(r.Claim) && !r.precedesDeletion():
-		return failure.New(failure.NoEnvironment, "there is no Environment %s in namespace %s", key.Name, key.Namespace)
+	case kerrors.IsNotFound(err):
+		return missing
 	case err != nil:
 		return err
 	case cmp.Or(uid, r.Claim.UID) != r.Claim.UID:
 		return failure.New(failure.NoEnvironment, "the request is for the Environment with UID %.40s, but %s has UID %s", uid, key.Name, r.Claim.UID)
 	}
-	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
-}
-
-// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted Environment is retained only for such an
-// export.
-func (r *Run) precedesDeletion() bool {
-	export, ok := r.Owner.(*v1alpha1.TenantExport)
-	return ok && export.Spec.Trigger == v1alpha1.TriggerDeletion
+	if err := r.Client.Get(ctx, r.Key(), r.Runtime); client.IgnoreNotFound(err) != nil {
+		return err
+	}
+	if late, err := r.missesDeletion(ctx, r.Owner, r.Claim, r.Runtime); !late {
+		return err
+	}
+	return missing
 }
 
 // CheckAccess returns an error if a member may neither copy nor replace the environment's data. A nil requester is an owner.

@@ -66,7 +66,7 @@ func advanceAll(ctx context.Context, p *reconciliation.Platform, owner *v1alpha1
 
 // chooseEnvironments lists the existing environments, followed by those that exist only in the backups.
 func chooseEnvironments(ctx context.Context, r *reconciliation.Run, owner *v1alpha1.TenantRestore) error {
-	claims, err := r.Environments(ctx, owner.Namespace)
+	claims, err := r.Environments(ctx, owner)
 	if err != nil {
 		return err
 	}

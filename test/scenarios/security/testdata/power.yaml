@@ -2245,6 +2245,8 @@
     - get
   resource: tenantexports
   role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
 - account: provider-runtime
   group: backup.steading.dev
   in: all namespaces
