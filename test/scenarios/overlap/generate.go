@@ -40,6 +40,7 @@ func Generate(seed uint64, operations int) Script {
 		g.add(start, "") // The data of a stopped environment cannot be checked.
 	}
 	g.add(check, "")
+	g.add(rename, "")
 	return g.script
 }
 

@@ -28,6 +28,8 @@ func (r *run) execute(step Step) bool {
 		return r.withBackup(step.argument, r.transfers.restore)
 	case clone:
 		return r.withBackup(step.argument, r.clones.add)
+	case rename:
+		r.renamed = new(r.rename())
 	case cancel:
 		return r.transfers.cancel()
 	case deletePod:

@@ -32,6 +32,8 @@ type run struct {
 	clones    *clones
 	// record is the last number that was used for a record.
 	record int
+	// renamed is the deletion of the environment by the step rename, or nil.
+	renamed *deletion
 }
 
 // Run executes a script in a new tenant, checks the result, and deletes the environment.
@@ -56,14 +58,25 @@ func (p Platform) Run(t *testing.T, script Script) {
 		case step.isOperation():
 			r.log.count("operations")
 		}
-		r.poll()
+		if r.renamed == nil {
+			r.poll()
+		}
 	}
-	r.pollUntil(r.quiet)
-	r.pollUntil(r.clones.verified)
-	for _, d := range append(r.clones.deleted, r.delete()) {
+	source := r.finish()
+	for _, d := range append(r.clones.deleted, source) {
 		d.wantNothingLeft()
 	}
 	r.wantQuotaReturned()
+}
+
+// finish deletes the environment once it is quiet, unless the script has already deleted it.
+func (r *run) finish() deletion {
+	if r.renamed != nil {
+		return *r.renamed
+	}
+	r.pollUntil(r.quiet)
+	r.pollUntil(r.clones.verified)
+	return r.delete()
 }
 
 func (p Platform) newRun(t *testing.T) *run {

@@ -25,6 +25,8 @@ const (
 	// restore and clone use one of the good backups. If there is none, they wait for the running backups.
 	restore verb = "restore"
 	clone   verb = "clone"
+	// rename clones the current data, and deletes the source at once. It can only be the last step.
+	rename verb = "rename"
 	// cancel deletes the oldest unfinished backup or restore.
 	cancel verb = "cancel"
 
@@ -50,6 +52,7 @@ var arguments = map[verb][]string{
 	backup:         {""},
 	restore:        {"newest", "oldest"},
 	clone:          {"newest", "oldest"},
+	rename:         {""},
 	cancel:         {""},
 	deletePod:      {"app", "db", "migrate", "journal", "transfer"},
 	deleteProvider: {"runtime", "backup"},
@@ -96,6 +99,9 @@ func Parse(text string) (Script, error) {
 		}
 		if !slices.Contains(valid, step.argument) {
 			return nil, fmt.Errorf("line %d has the invalid argument %q: %s takes one of %q", i+1, step.argument, step.verb, valid)
+		}
+		if len(script) > 0 && script[len(script)-1].verb == rename {
+			return nil, fmt.Errorf("line %d follows rename, which deletes the environment: make rename the last step", i+1)
 		}
 		script = append(script, step)
 	}

@@ -27,6 +27,7 @@ func TestParseNamesTheInvalidLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"# comment\nreboot": `line 2 has the unknown verb "reboot"`,
 		"stop now":          `line 1 has the invalid argument "now"`,
+		"rename\nwrite":     "line 2 follows rename",
 		"crash":             `crash takes one of ["app" "migrate"]`,
 	} {
 		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) {
