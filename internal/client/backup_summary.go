@@ -68,3 +68,19 @@ func LastBackup(all []Backup) string {
 		return line + "; " + newest.Export + " is in progress"
 	}
 }
+
+// LastBackupFailure describes the newest finished backup if it has failed or has a defect. Otherwise it returns "".
+func LastBackupFailure(all []Backup) string {
+	for _, b := range all {
+		switch {
+		case b.Trigger == triggerRestore, b.Phase == backupv1.Skipped, !b.Phase.Final():
+		case b.Defect != nil:
+			return b.DescribeDefect()
+		case b.Phase == backupv1.Failed:
+			return b.Export + " has failed: " + b.Message
+		default:
+			return ""
+		}
+	}
+	return ""
+}

@@ -128,7 +128,7 @@ func (u PluginUser) WantLife(t *testing.T, name, flags string, phrases ...string
 	})
 	u.Want(t, "status --watch "+name, 0, append(phrases, "Environment "+name+" ✓ Running", "Size 500m CPU, 512Mi memory")...)
 	u.Want(t, "status --all", 0, name+" ✓ Running")
-	u.Want(t, "why "+name, 0, "Nothing is wrong")
+	u.Want(t, "why "+name, 0, "No problem was found in its conditions", "kubectl steading logs ")
 	if plan := u.Want(t, "plan "+name+" --memory 1Gi", 0, "500m CPU, 1Gi memory"); strings.Contains(plan, "admit as") {
 		t.Error("the change was planned as a new environment")
 	}

@@ -28,6 +28,8 @@ type Chain struct {
 	Services []steading.ServiceStatus `json:"-"`
 	// Backups of an environment, the newest first. Nil if the platform has no backups or the caller may not list them.
 	Backups []client.Backup `json:"-"`
+	// Problems lists what needs attention besides the cause. Only [Chain.FindProblems] sets it.
+	Problems []Problem `json:"-"`
 	// Behind is true if the status does not yet reflect the claim's last change. Only [Follow] sets it.
 	Behind bool `json:"-"`
 }

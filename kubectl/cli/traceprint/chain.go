@@ -2,7 +2,6 @@
 package traceprint
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -29,22 +28,6 @@ func Status(s *terminal.Screen, c *trace.Chain) {
 	for _, note := range c.Notes {
 		s.Paragraph(note)
 	}
-}
-
-// Why shows only the parts that lead to the cause.
-func Why(s *terminal.Screen, c *trace.Chain) {
-	switch {
-	case c.Cause == nil && c.Kind == steading.RunnerPoolKind && c.State == trace.Good && c.Message != "":
-		// A pool stays ready while its runners cannot start or its jobs wait, and reports that only in its message.
-		s.Paragraph(fmt.Sprintf("%s %s is %s, but needs attention.", trace.Waiting.Mark(), c.Title(), c.Phase))
-	case c.Cause == nil:
-		s.Paragraph(fmt.Sprintf("%s %s is %s. Nothing is wrong.", c.State.Mark(), c.Title(), c.Phase))
-	default:
-		root := nested(c.Cause.Path)
-		root.Reason += refusedChange(c)
-		s.Block(terminal.Cut, inUserTerms(c, tree(root, "", "", c.Cause)))
-	}
-	addCause(s, c)
 }
 
 // refusedChange returns a suffix that explains why a running environment is marked as broken, or "".
@@ -84,6 +67,16 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 		table.Add(label, cause.Message)
 		if cause.Advice != "" && !c.NamesRemedy() {
 			table.Add("To do", cause.Advice)
+		}
+	}
+	for _, p := range c.Problems {
+		said += p.Message
+		if strings.Contains(p.Message, note) {
+			note = ""
+		}
+		table.Add("Warning", p.Message)
+		if p.Advice != "" {
+			table.Add("To do", p.Advice)
 		}
 	}
 	if note != "" {

@@ -84,10 +84,3 @@ func TestLostHomeIsReportedOnce(t *testing.T) {
 		t.Errorf("the cause is:\n%s", text)
 	}
 }
-
-func TestWhyDoesNotCallAPoolWithAProblemFine(t *testing.T) {
-	c := &trace.Chain{Summary: trace.Summary{Kind: steading.RunnerPoolKind, Phase: "Ready", State: trace.Good, Message: "1 runner has not started"}}
-	if text := shown(t, 0, Why, c); strings.Contains(text, "Nothing is wrong") || !strings.Contains(text, c.Message) {
-		t.Errorf("got %q", text)
-	}
-}

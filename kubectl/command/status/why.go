@@ -36,11 +36,13 @@ func (o *Why) Run(ctx context.Context) error {
 	if found.Behind {
 		terminal.Say(o.Err, "The platform has not processed the last change yet. Showing the status from before that change.")
 	}
+	found.FindProblems(ctx, o.Caller)
 	if o.Format != "" {
 		return terminal.Encode(o.Out, o.Format, struct {
 			trace.Summary
-			Cause *trace.Cause `json:"cause,omitempty"`
-		}{found.Summary, found.Cause})
+			Cause    *trace.Cause    `json:"cause,omitempty"`
+			Problems []trace.Problem `json:"problems,omitempty"`
+		}{found.Summary, found.Cause, found.Problems})
 	}
 	s := terminal.NewScreen(o.Out)
 	traceprint.Why(s, found)

@@ -1,0 +1,90 @@
+package trace
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
+	"github.com/steading-dev/steading/internal/client"
+)
+
+// A Problem is something that needs attention besides a claim's [Cause]. It does not have to affect the claim's state.
+type Problem struct {
+	Message string `json:"message"`
+	Advice  string `json:"advice,omitempty"`
+}
+
+// intended lists the reasons for which a condition is false because the claim requests that. All other false conditions are problems.
+var intended = []xpv2.ConditionReason{steading.ReasonRecord, steading.ReasonPlanned, steading.ReasonNotExposed, steading.ReasonExpired, steading.ReasonDataKept}
+
+// warnsWhileTrue lists the reasons for which the message of a true condition describes a problem.
+var warnsWhileTrue = []xpv2.ConditionReason{
+	steading.ReasonScheduleRefused, steading.ReasonPartiallyRestored, steading.ReasonOlderVersion, steading.ReasonReachable, steading.ReasonMaking,
+}
+
+// FindProblems sets c.Problems. It sends requests only for an environment that expires soon.
+func (c *Chain) FindProblems(ctx context.Context, caller *client.Client) {
+	c.Problems = c.conditionProblems()
+	switch claim := c.Claim.(type) {
+	case *steading.RunnerPool:
+		for _, reason := range claim.Status.Reasons {
+			c.Problems = c.withProblem(c.Problems, Problem{Message: reason})
+		}
+	case *steading.Environment:
+		if failure := client.LastBackupFailure(c.Backups); failure != "" {
+			advice := "Fix the cause, and take a new backup: kubectl steading backup " + c.Argument()
+			c.Problems = append(c.Problems, Problem{Message: "the last backup " + failure, Advice: advice})
+		}
+		if client.ExpiresSoon(claim, time.Now()) {
+			c.Problems = append(c.Problems, Problem{Message: caller.ExpiryWarning(ctx, claim)})
+		}
+	}
+}
+
+// conditionProblems returns the problems that the conditions report. A deleted claim has none, because its conditions are outdated.
+func (c *Chain) conditionProblems() (all []Problem) {
+	if c.Claim.GetDeletionTimestamp() != nil {
+		return nil
+	}
+	_, status := summarize(c.Claim)
+	for _, condition := range status.Conditions {
+		followsCause := StateOf(condition) == Waiting || claimstatus.Of(condition.Reason).Secondary
+		if !isProblem(condition) || c.Cause != nil && (followsCause || c.Cause.Reason == string(condition.Reason) && condition.Message == "") {
+			continue
+		}
+		message := condition.Message
+		if message == "" {
+			message = "the condition " + string(condition.Type) + " has the reason " + string(condition.Reason)
+		}
+		all = c.withProblem(all, Problem{Message: message, Advice: adviceFor(&Cause{Reason: string(condition.Reason)}, c.Summary)})
+	}
+	return all
+}
+
+func isProblem(c xpv2.Condition) bool {
+	_, isInverted := inverted[c.Type]
+	switch {
+	case c.Type == xpv2.TypeReady, c.Type == steading.ConditionObserved: // The claim's state reflects both.
+		return false
+	case isInverted:
+		return c.Status == corev1.ConditionTrue
+	case c.Status == corev1.ConditionTrue:
+		return c.Message != "" && slices.Contains(warnsWhileTrue, c.Reason)
+	default:
+		return !slices.Contains(intended, c.Reason) && (c.Type != steading.ConditionRunnersMade || c.Reason != steading.ReasonSuspended)
+	}
+}
+
+// withProblem appends a problem, unless the cause or an earlier problem has its message.
+func (c *Chain) withProblem(all []Problem, p Problem) []Problem {
+	if c.Cause != nil && strings.Contains(c.Cause.Message, p.Message) || slices.ContainsFunc(all, func(known Problem) bool { return strings.Contains(known.Message, p.Message) }) {
+		return all
+	}
+	return append(all, p)
+}
