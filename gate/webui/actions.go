@@ -68,6 +68,9 @@ func switchTo(to power.Change) func(context.Context, *client.Client, *steading.E
 
 // actionsFor returns the buttons that apply to an environment's state. The API server decides who may use them.
 func actionsFor(e *steading.Environment) []*action {
+	if e.DeletionTimestamp != nil && acceptsBackups(e) {
+		return []*action{backUp}
+	}
 	stays := power.Change{State: e.Spec.State}
 	if stays.Check(e) != nil {
 		return nil

@@ -42,6 +42,10 @@ type detail struct {
 	MayWork bool
 	// MayClone and MayDelete are true if the page links to those forms.
 	MayClone, MayDelete bool
+	// RestoreForm is the path of the clone form of a deleted environment, or of the source of a clone whose backup was refused.
+	RestoreForm string
+	// Recreate is true if the remedy needs an edit, for which the web UI has no form, and the environment has no data to lose.
+	Recreate bool
 	// Backups is nil if the page has no backups section.
 	Backups *backupList
 }
@@ -80,10 +84,16 @@ func (d *detail) addEnvironment(e *steading.Environment, now snapshot) {
 		d.Noun = "Preview"
 	}
 	d.MayWork = !d.Viewer && d.Refusal == nil
-	if e.DeletionTimestamp == nil && !d.Viewer {
+	if (e.DeletionTimestamp == nil || isBlockedByBackup(e)) && !d.Viewer {
 		copyable := e.Spec.Builder == nil && d.Chain.Backups != nil && (hasData(e) || len(d.Chain.Backups) > 0)
 		d.MayClone = copyable && (d.MayWork || e.Spec.LetsCopy(now.user, now.groups))
 		d.MayDelete = d.MayWork
+	}
+	if cause := d.Chain.Cause; d.MayDelete && cause != nil && cause.State == trace.Broken && isUnused(e) {
+		d.Recreate = strings.Contains(cause.Message+cause.Advice, "spec.")
+		if from := e.Spec.From; from != nil && from.Tenant == "" && d.Chain.BundleRefused() {
+			d.RestoreForm = cloneFormOf(d.Chain.Tenant, cmp.Or(from.Environment, e.Name))
+		}
 	}
 	mayReadLogs := d.MayWork || !d.Viewer && e.Spec.LetsReadLogs(now.user, now.groups)
 	if !mayReadLogs {
@@ -96,6 +106,14 @@ func (d *detail) addEnvironment(e *steading.Environment, now snapshot) {
 	if all := d.Chain.Backups; len(all) > 0 && !d.Viewer || all != nil && d.MayWork && e.Spec.Builder == nil {
 		d.Backups = newBackupList(all)
 	}
+}
+
+// isUnused reports whether an environment has never run, and has no compose file in which its user could correct it.
+func isUnused(e *steading.Environment) bool {
+	started := slices.ContainsFunc(e.Status.Stages, func(s steading.Stage) bool { return s.Name == "runtime" })
+	first := e.Status.Phase == steading.EnvironmentPending || e.Status.Phase == steading.EnvironmentFailed
+	editable := e.Annotations[names.AnnotationProject] != "" && e.Spec.From == nil
+	return first && !started && !editable && e.Status.DeployedVersion == "" && e.Annotations[names.AnnotationAdoptFrom] == ""
 }
 
 type backupList struct {

@@ -19,6 +19,13 @@ var schemaTerms = strings.NewReplacer(
 	` Invalid value: "string":`, "", ` Invalid value: "object":`, "",
 )
 
+// createTerms replaces the field paths in a remedy with the fields of the form for a new environment.
+var createTerms = strings.NewReplacer(
+	"spec.size.cpu", "the CPU cores", "spec.size.memory", "the memory", "spec.size.storage", "the storage", "spec.runtime.image", "the image",
+	"set secretRef to a Secret with ssh-privatekey and known_hosts", "enter the HTTPS URL of a public repository instead",
+	"and put a token into the Secret named by secretRef", "because this form can clone only a public repository",
+)
+
 // explain returns an error message for users. It strips the API server's prefix from the message of a policy or a schema, and replaces an
 // RBAC denial with a simple explanation.
 func explain(err error) string {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -33,13 +34,16 @@ type formKind struct {
 type form struct {
 	Kind   *formKind
 	Tenant string
-	// Target is the name of the environment to clone or delete, and Environment is its claim.
+	// Target is the name of the environment to clone or delete, and Environment is its claim. The claim of a deleted
+	// environment has only its namespace and name.
 	Target      string
 	Environment *steading.Environment
 	// Tenants lists the tenants in which the user may create an environment.
 	Tenants []string
 	// Sources lists the backups from which a clone can start. A row without a name stands for a new backup.
 	Sources []backupRow
+	// Awaited names the unfinished backups that a deletion would wait for.
+	Awaited []string
 	// Open is false if the form has no fields, because it cannot succeed.
 	Open bool
 	// Problem explains why the form is not open, or why its input was refused.
@@ -113,6 +117,9 @@ func (s *server) serveForm(w http.ResponseWriter, r *http.Request, f *form) {
 	if err != nil {
 		f.Problem = explain(err)
 	}
+	if f.Kind == createForm {
+		f.Problem = createTerms.Replace(f.Problem)
+	}
 	s.writePage(w, statusOf(err), req, s.store.snapshot(), claimResult{})
 }
 
@@ -134,13 +141,15 @@ func (f *form) open(ctx context.Context, c *client.Client, submitted bool) error
 	if f.Target != "" {
 		e, err := client.Get[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: names.TenantNamespace(f.Tenant), Name: f.Target})
 		switch {
+		case kerrors.IsNotFound(err) && f.Kind == cloneForm:
+			e = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(f.Tenant), Name: f.Target}}
 		case kerrors.IsNotFound(err):
 			return fmt.Errorf("environment %s no longer exists", f.Target)
 		case err != nil:
 			return err
 		case submitted && f.Value("uid") != string(e.UID):
 			return fmt.Errorf("another environment has taken the name %s since you opened this form, so nothing was changed", f.Target)
-		case e.DeletionTimestamp != nil:
+		case e.DeletionTimestamp != nil && !isBlockedByBackup(e):
 			return errors.New("the environment is being deleted")
 		}
 		f.Environment = e

@@ -3,8 +3,10 @@ package webui
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
-	"slices"
+	"net/url"
+	"path"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -14,20 +16,30 @@ import (
 
 var cloneForm = &formKind{Name: "clone", Label: "Clone", Busy: "Cloning…", load: listCloneSources, submit: submitClone}
 
-// listCloneSources offers a new backup if the user may take one, and the newest backups that need neither a key nor consent to a defect.
+// cloneFormOf returns the path of an environment's clone form.
+func cloneFormOf(tenant, name string) string {
+	return path.Join(environments.Path(), tenant, name, "clone")
+}
+
+// listCloneSources offers a new backup if the user may take one, and the newest existing backups. For a deleted environment, it suggests
+// the former name.
 func listCloneSources(ctx context.Context, c *client.Client, f *form) error {
 	e := f.Environment
-	all, err := c.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+	usable, err := cloneableBackups(ctx, c, e.Namespace, e.Name)
 	if err != nil {
 		return err
 	}
-	if hasData(e) && checkWork(ctx, c, e) == nil {
+	if hasData(e) && acceptsBackups(e) && checkWork(ctx, c, e) == nil {
 		f.Sources = []backupRow{{}}
 	}
-	usable := slices.DeleteFunc(all, func(b client.Backup) bool { return !b.Good() || b.NeedsKey })
 	f.Sources = append(f.Sources, newBackupList(usable).Newest...)
-	if len(f.Sources) == 0 {
+	switch {
+	case len(f.Sources) == 0 && e.UID == "":
+		return fmt.Errorf("environment %s no longer exists, and has no backup to restore", e.Name)
+	case len(f.Sources) == 0:
 		return errors.New("the environment has no backup to copy: ask a user who works in it to back it up")
+	case e.UID == "" && len(f.values) == 0:
+		f.values = url.Values{"name": {e.Name}}
 	}
 	return nil
 }
@@ -38,6 +50,9 @@ func hasData(e *steading.Environment) bool {
 }
 
 func submitClone(ctx context.Context, c *client.Client, f *form) (string, error) {
+	if f.Value("backup") == "" && f.Environment.UID == "" {
+		return "", fmt.Errorf("environment %s no longer exists: choose one of its backups", f.Target)
+	}
 	if f.Value("backup") == "" {
 		return f.Value("name"), cloneCurrentData(ctx, c, f)
 	}

@@ -16,12 +16,15 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/trace"
 )
 
 // A formAPI is a fake API server with the environment shop and its backup nightly. It records all writes except dry runs and drafts.
 type formAPI struct {
 	// refusal is admission's answer to a draft. metadata and conditions are added to shop.
 	refusal, metadata, conditions string
+	// deleted removes shop, but not its backup.
+	deleted bool
 
 	mu     sync.Mutex
 	writes []string
@@ -33,7 +36,7 @@ func (a *formAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer a.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
 	const export = `{"metadata": {"name": "nightly", "creationTimestamp": "2026-01-02T03:04:05Z"},
-		"status": {"environments": [{"name": "shop", "phase": "Complete", "bundle": "b"}]}}`
+		"status": {"environments": [{"name": "shop", "phase": "Complete", "bundle": "b", "claim": "spec: {type: runtime, version: 0.9.0}"}]}}`
 	raw, _ := io.ReadAll(r.Body)
 	body, last, response := string(raw), path.Base(r.URL.Path), "{}"
 	switch {
@@ -44,6 +47,9 @@ func (a *formAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		a.drafts--
 	case r.Method != http.MethodGet:
 		a.writes = append(a.writes, r.Method+" "+last+" "+body)
+	case last == "shop" && a.deleted:
+		w.WriteHeader(http.StatusNotFound)
+		response = `{"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "NotFound", "code": 404}`
 	case last == "shop":
 		response = `{"metadata": {"namespace": "tenant-acme", "name": "shop", "uid": "2"` + a.metadata + `},
 			"spec": {"type": "runtime", "version": "1.0.0"}, "status": {"context": {"name": "platform"}, "keepDeleted": "7d", "conditions": [` + a.conditions + `]}}`
@@ -132,6 +138,50 @@ func TestACloneDoesNotGetARolledBackChange(t *testing.T) {
 	a := &formAPI{conditions: `{"type": "Deployed", "status": "False", "reason": "RolledBack"}`}
 	if w := a.send(t, audience{}, "", clonePath, "uid=2&name=copy"); len(a.writes) > 0 || !strings.Contains(w.Body.String(), "was rolled back") {
 		t.Errorf("the writes are %q, want none and a refusal:\n%s", a.writes, w.Body)
+	}
+}
+
+func TestTheCloneFormRestoresADeletedEnvironment(t *testing.T) {
+	a := &formAPI{deleted: true}
+	if page := a.send(t, audience{}, "", clonePath, "").Body.String(); !strings.Contains(page, `name="name" value="shop"`) || strings.Contains(page, "Current data") {
+		t.Errorf("the form does not suggest the former name, or offers the current data:\n%s", page)
+	}
+	if w := a.send(t, audience{}, "", clonePath, "uid=2&name=copy"); len(a.writes) > 0 || !strings.Contains(w.Body.String(), "choose one of its backups") {
+		t.Errorf("cloning the current data gives the writes %q:\n%s", a.writes, w.Body)
+	}
+	if w := a.send(t, audience{}, "", clonePath, "name=shop&backup=nightly"); len(a.writes) != 1 || !strings.Contains(a.writes[0], `"export":"nightly"`) {
+		t.Errorf("the writes are %q, want the claim:\n%s", a.writes, w.Body)
+	}
+}
+
+func TestTheDeleteFormSkipsAFailedBackupOnlyAfterAnnouncingIt(t *testing.T) {
+	for input, skips := range map[string]bool{"uid=2&name=shop": false, "uid=2&name=shop&skip=true": true} {
+		a := &formAPI{metadata: `, "deletionTimestamp": "2026-01-02T03:04:05Z"`, conditions: `{"type": "DeletionBlocked", "status": "True", "reason": "ExportFailed"}`}
+		if page := a.send(t, audience{}, "", deletePath, "").Body.String(); !strings.Contains(page, `name="skip"`) || !strings.Contains(page, "without that backup") {
+			t.Errorf("the form does not announce the loss:\n%s", page)
+		}
+		if w := a.send(t, audience{}, "", deletePath, input); w.Code != http.StatusSeeOther || strings.Contains(fmt.Sprint(a.writes), "skip-final-export") != skips {
+			t.Errorf("%s: status %d, and the writes %q", input, w.Code, a.writes)
+		}
+	}
+}
+
+func TestARefusalNamesTheFieldsOfTheForm(t *testing.T) {
+	a := &formAPI{refusal: "too small: raise spec.size.storage"}
+	if page := a.send(t, audience{}, "", newPath, newInput).Body.String(); !strings.Contains(page, "raise the storage") {
+		t.Errorf("the page is:\n%s", page)
+	}
+}
+
+func TestOnlyAnEnvironmentThatHasNeverRunIsToBeRecreated(t *testing.T) {
+	for want, status := range map[bool]steading.EnvironmentStatus{
+		true:  {Phase: steading.EnvironmentFailed},
+		false: {Phase: steading.EnvironmentFailed, Stages: []steading.Stage{{Name: "runtime"}}},
+	} {
+		chain := &trace.Chain{Claim: &steading.Environment{Status: status}, Cause: &trace.Cause{State: trace.Broken, Advice: "Check spec.runtime.image."}}
+		if got := newDetail(claimResult{Chain: chain}, snapshot{}).Recreate; got != want {
+			t.Errorf("%+v: got %t, want %t", status, got, want)
+		}
 	}
 }
 

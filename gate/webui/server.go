@@ -96,6 +96,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 			read.Err = err
 		}
 		read.Refusal = s.mayChange(r.Context(), read.Chain)
+		read.Restorable = s.isRestorable(ctx, *req.claim, read.Err)
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req, logWait)
 	}

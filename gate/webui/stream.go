@@ -34,6 +34,8 @@ type claimResult struct {
 	Err   error
 	// Refusal is the reason why the caller may not change an environment, or nil.
 	Refusal error
+	// Restorable is true if the claim is a deleted environment that has a backup to clone.
+	Restorable bool
 	// Usage is nil for a kind that has no usage.
 	Usage *usageView
 	// Log is nil unless a log was requested.
@@ -128,7 +130,7 @@ func (s *server) follow(ctx context.Context, ref client.Ref) <-chan claimResult 
 			replace(claimResult{Chain: c, Refusal: refusal})
 			return false
 		})
-		replace(claimResult{Err: err})
+		replace(claimResult{Err: err, Restorable: s.isRestorable(ctx, ref, err)})
 	}, retryInterval)
 	return latest
 }

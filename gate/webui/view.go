@@ -3,6 +3,7 @@ package webui
 import (
 	"slices"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client/trace"
 )
 
@@ -64,6 +65,9 @@ func newView(f frame, req request, now snapshot, read claimResult) view {
 		v.Allowance = now.allowanceFor(req.form)
 	case req.claim != nil:
 		v.Title, v.Detail = req.claim.Name, newDetail(read, now)
+		if tenant, _ := names.TenantOf(req.claim.Namespace); read.Restorable && !now.audience.isViewerIn(tenant) {
+			v.Detail.RestoreForm = cloneFormOf(tenant, req.claim.Name)
+		}
 	case req.kind != nil:
 		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
 		v.Cards = now.cards(v.List.Claims)

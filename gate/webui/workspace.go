@@ -110,7 +110,7 @@ func serviceToEnter(e *steading.Environment) string {
 // moreCommands returns the additional commands that are shown on an environment's own page.
 func moreCommands(e *steading.Environment) []string {
 	var all []string
-	for _, verb := range []string{"share %s --with NAME", "backups %s", "restore %s", "clone %s COPY", "delete %s"} {
+	for _, verb := range []string{"share %s --with NAME", "secret %s NAME", "backups %s", "restore %s", "clone %s COPY", "delete %s"} {
 		all = append(all, "kubectl steading "+fmt.Sprintf(verb, client.NameOf(e)))
 	}
 	return all

@@ -17,6 +17,7 @@ import (
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -108,9 +109,30 @@ func newWorldAlone(t *testing.T, tenant string) world {
 }
 
 // Offer enables backups for a tenant until the test ends. It is for a test in another package that has exclusive use of the platform.
-func Offer(t *testing.T, tenant string) {
+func Offer(t *testing.T, tenant string) Volumes {
 	t.Helper()
-	newWorldAlone(t, tenant)
+	return Volumes{newWorldAlone(t, tenant)}
+}
+
+// Volumes gives a test in another package access to the data of a tenant's environments.
+type Volumes struct{ w world }
+
+// Write stores a text in an environment's home.
+func (v Volumes) Write(t *testing.T, e *steading.Environment, text string) {
+	t.Helper()
+	v.w.write(t, e, text)
+}
+
+// Want expects the text that [Volumes.Write] has stored.
+func (v Volumes) Want(t *testing.T, e *steading.Environment, text string) {
+	t.Helper()
+	v.w.wantData(t, e, text)
+}
+
+// Stall keeps an environment's backups from copying its data until resume is called.
+func (v Volumes) Stall(e *steading.Environment) (resume func()) {
+	v.w.stalled.Store(e.Status.Namespace, mover.Dump)
+	return func() { v.w.stalled.Delete(e.Status.Namespace) }
 }
 
 // until rereads an object until wanted returns true.

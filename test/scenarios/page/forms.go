@@ -8,10 +8,13 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/scenarios/backups"
 )
 
-// testAMemberCreatesAndDeletesInTheWebUI fills in the forms with the keyboard.
+// testAMemberCreatesAndDeletesInTheWebUI fills in the forms with the keyboard. The member creates, renames, deletes and restores an
+// environment.
 func testAMemberCreatesAndDeletesInTheWebUI(t *testing.T) {
+	volumes := backups.Offer(t, "stark")
 	s := newTeam(t)
 	allow := func(environments int32) {
 		harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Quota.MaxEnvironments = &environments })
@@ -34,6 +37,44 @@ func testAMemberCreatesAndDeletesInTheWebUI(t *testing.T) {
 		t.Errorf("the environment belongs to %q, want %s", person, mia)
 	}
 
-	s.DeleteEnvironment(t, s.address, "stark/jk2")
+	s.rename(t, volumes)
+	s.restore(t, volumes)
+}
+
+// rename clones jk2, and deletes it while the clone's backup is unfinished.
+func (s *team) rename(t *testing.T, volumes backups.Volumes) {
+	original := suite.WaitFor(t, harness.Environment("stark", "jk2"), "ready", harness.Ready)
+	volumes.Write(t, original, "first")
+	resume := volumes.Stall(original)
+	s.CloneEnvironment(t, s.address, "stark/jk2", "renamed")
+	s.OpenForm(t, s.address+"environments/stark/jk2", "#delete")
+	s.See(t, ".awaited", "The deletion waits until backup jk2-")
+	s.SubmitForm(t, "jk2")
+	s.See(t, "#cause", "the deletion waits for backup jk2-")
+	resume()
 	s.See(t, "h1", "jk2 does not exist")
+	volumes.Want(t, suite.WaitFor(t, harness.Environment("stark", "renamed"), "ready", harness.Ready), "first")
+}
+
+// restore deletes the clone, and restores it from its last backup.
+func (s *team) restore(t *testing.T, volumes backups.Volumes) {
+	harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Backup = &steading.TenantBackup{KeepDeleted: "7d"} })
+	clone := suite.WaitFor(t, harness.Environment("stark", "renamed"), "prepared for its last backup", func(e *steading.Environment) bool {
+		return e.Status.KeepDeleted != ""
+	})
+	volumes.Write(t, clone, "second")
+	s.DeleteEnvironment(t, s.address, "stark/renamed")
+	s.See(t, "#restore", "Restore from a backup")
+	s.look(t, "deleted")
+	s.OpenForm(t, s.address+"environments/stark/renamed", "#restore")
+	s.See(t, "#form label:has(:checked)", "renamed-final-")
+	s.SubmitForm(t, "")
+	s.See(t, ".title .pill", "Running")
+	volumes.Want(t, suite.WaitFor(t, harness.Environment("stark", "renamed"), "ready", harness.Ready), "second")
+
+	// Without a last backup, the cleanup after this test needs no bucket.
+	harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Backup = nil })
+	for _, name := range []string{"renamed", "shop"} {
+		suite.WaitFor(t, harness.Environment("stark", name), "without a last backup", func(e *steading.Environment) bool { return e.Status.KeepDeleted == "" })
+	}
 }
