@@ -354,7 +354,8 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 	s.outage = e.memory.outage || duringOutage(from, e.child.EndTime)
 	if mg.Status.AtProvider.Child != nil && e.child.Phase == runnerobjects.Starting && !s.online {
 		var err error
-		if s.credentialsLost, err = e.credentialsLost(ctx, mg); err != nil {
+		s.credentialsLost, err = e.credentialsLost(ctx, mg)
+		if err != nil {
 			return runnerResult{}, err
 		}
 	}

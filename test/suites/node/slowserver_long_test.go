@@ -118,7 +118,8 @@ type matrixRun struct {
 func (m *matrixRun) await(what string, n int) {
 	m.Helper()
 	harness.Eventually(m.T, what, func(ctx context.Context) (err error) {
-		if m.jobs, err = m.Jobs(ctx); err != nil {
+		m.jobs, err = m.Jobs(ctx)
+		if err != nil {
 			return err
 		}
 		live, err := m.disturb(ctx)
