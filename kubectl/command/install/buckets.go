@@ -128,7 +128,7 @@ func (b bucketPlanner) tryDestination(ctx context.Context) error {
 	case differs && stored != nil && t.credential == stored:
 		b.notes.Add("Credential", "the bucket accepts the one in the Secret "+stored.Name+", so "+credentialVariables+" are not used")
 	case t.credential == given && stored != nil:
-		b.notes.Add("Credential", "the bucket rejects the one in the Secret "+stored.Name+", so the one in "+credentialVariables+" replaces it")
+		b.notes.Add("Credential", "the bucket rejects the one in the Secret "+stored.Name+", so the one in "+credentialVariables+" is used")
 	}
 	if differs && t.credential == given && (stored == nil || t.outcome == usable) {
 		b.buckets.credential = given

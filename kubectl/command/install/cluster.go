@@ -52,8 +52,8 @@ type cluster struct {
 	// runtime and backups are the current provider settings, which an operator may have written without the chart.
 	runtime runtimeSettings
 	backups backupSettings
-	// backupConfigs holds provider-backup's ClusterProviderConfig, if it exists.
-	backupConfigs []providerConfig
+	// configs holds the providers' ClusterProviderConfigs, by the first label of their API group.
+	configs map[string]providerConfig
 	// secrets are the Secrets in Steading's namespace.
 	secrets []corev1.Secret
 	// packageSecrets contains the pull Secret of --registry-config in Crossplane's namespace, if it exists.
@@ -139,7 +139,7 @@ func readCluster(ctx context.Context, c *client.Client) (*cluster, error) {
 		into(c, &at.tenants, tenants),
 		settingsInto(c, &at.runtime, "runtime"),
 		settingsInto(c, &at.backups, "backup"),
-		into(c, &at.backupConfigs, defaultConfigOf("backup")),
+		func(ctx context.Context) error { return at.readConfigs(ctx, c) },
 		into(c, &at.storageClasses, client.NewRef(storagev1.GroupName, "v1", "storageclasses")),
 		into(c, &at.storeClaims, selected(volumeClaims.Named(names.SystemNamespace, ""), "", "metadata.name="+names.ObjectStore)),
 		into(c, &at.storeDeployments, selected(deployments.Named(names.SystemNamespace, ""), "", "metadata.name="+names.ObjectStore)),

@@ -92,7 +92,7 @@ func (b bucketPlanner) keeps(ctx context.Context, e earlierBucket, isFormer bool
 	case failed:
 		return true
 	}
-	count := "those"
+	count := ""
 	if e.outcome == usable && b.changes() {
 		c, listed := b.survey(ctx, e.Destination, e.trial)
 		// The former destination receives backups until Helm has finished.
@@ -101,10 +101,13 @@ func (b bucketPlanner) keeps(ctx context.Context, e earlierBucket, isFormer bool
 			return false
 		}
 		if listed {
-			count = fmt.Sprintf("the %d", c.Bundles)
+			count = fmt.Sprintf(", with %d backups", c.Bundles)
+		}
+		if c.Bundles == 1 {
+			count = ", with 1 backup"
 		}
 	}
-	b.notes.Add(earlierBackups, count+" in "+where+" stay readable. Restores fail if that bucket is removed while it is in spec.earlierDestinations")
+	b.notes.Add(earlierBackups, where+" stays readable"+count+". Remove it from spec.earlierDestinations before you delete it")
 	return true
 }
 
@@ -143,7 +146,7 @@ func (b bucketPlanner) write(kept []earlierBucket) error {
 		return err
 	}
 	// Only an explicit empty list replaces a list that was not written by the chart.
-	b.steading().Values, err = replaceSettings(b.steading().Values, "backup", fields{"earlierDestinations": []byte("[]")})
+	b.steading().Values, err = replaceSettings(b.steading().Values, backupProvider, fields{"earlierDestinations": []byte("[]")})
 	return err
 }
 

@@ -413,7 +413,7 @@ func (o *Install) printNextSteps(p *plan) {
 	o.printBackupAdvice(p)
 	switch {
 	case tenant == "" && len(p.at.tenants) > 0:
-	case len(p.at.tenants) == 0 && p.saved.keys == nil && p.buckets.contents.Kits > 0:
+	case len(p.at.tenants) == 0 && p.saved.keys == nil && p.kits.recipient == "" && p.buckets.contents.Kits > 0:
 		terminal.Say(o.Out, "The bucket has recovery kits of an earlier platform. To recover that platform, see docs/operate/recovery.md")
 	case tenant == "" && (p.hasEarlierData() || !p.needsDefaults && !p.at.steading.Exists()):
 		terminal.Say(o.Out, "Next, restore the tenants of the earlier installation, with the commands that uninstall printed or as in docs/operate/recovery.md")

@@ -1,12 +1,15 @@
 package install
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"maps"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/internal/client"
 )
 
 // fields holds the fields of a JSON object, including those that are unknown to this plugin.
@@ -16,6 +19,23 @@ type fields map[string]json.RawMessage
 type providerConfig struct {
 	Metadata metav1.ObjectMeta `json:"metadata"`
 	Spec     fields            `json:"spec"`
+}
+
+const backupProvider = "backup"
+
+// readConfigs reads the ClusterProviderConfigs that exist.
+func (at *cluster) readConfigs(ctx context.Context, c *client.Client) error {
+	at.configs = map[string]providerConfig{}
+	for _, provider := range []string{"runtime", "forgejo", "engine", backupProvider} {
+		found, err := list[providerConfig](ctx, c, defaultConfigOf(provider))
+		if err != nil {
+			return err
+		}
+		if len(found) > 0 {
+			at.configs[provider] = found[0]
+		}
+	}
+	return nil
 }
 
 // storeSetting is the field of provider-backup's settings that the chart derives from the value objectStore.
@@ -76,41 +96,74 @@ func (f fields) merge(patches ...fields) (merged fields, _ error) {
 // currentValues returns the values that describe the running platform. They differ from Helm's newest revision in two ways:
 //
 //   - The values of a failed revision are discarded, because they may be the cause of the failure.
-//   - The live backup settings take precedence. Otherwise the next upgrade would restore a revoked recipient, or a former bucket.
+//   - The live settings take precedence. Otherwise the next upgrade would restore a revoked recipient, or a former bucket.
 func (at *cluster) currentValues() ([]byte, error) {
 	last, current := at.steading, at.steading.Values
 	if last.Failed() && last.DeployedValues != nil {
 		current = last.DeployedValues
 	}
-	if last.Unfinished() || len(at.backupConfigs) == 0 { // The next run resumes an unfinished revision.
+	if last.Unfinished() { // The next run resumes the revision.
 		return current, nil
 	}
-	live, named, replaced := at.backupConfigs[0].Spec, settingsOf(current, "backup"), fields{}
-	maps.Copy(named, settingsOf(last.Values, "backup"))
-	delete(named, storeSetting)
-	for name, value := range named {
-		// The live field may have defaults in addition to the value, so compare it with itself after a merge.
-		merged, err := fields{name: live[name]}.merge(fields{name: value})
+	for provider, config := range at.configs {
+		changed, err := config.changedSince(settingsOf(current, provider), settingsOf(last.Values, provider))
 		if err != nil {
 			return nil, err
 		}
-		if last.Failed() || live[name] == nil || !jsonpatch.Equal(merged[name], live[name]) {
-			replaced[name] = live[name]
+		switch {
+		case last.Failed() && provider == backupProvider: // Keep what the failed run has applied, because backups may have used it.
+			for name := range settingsOf(last.Values, provider) {
+				changed[name] = config.Spec[name]
+			}
+			for name := range settingsOf(current, provider) {
+				changed[name] = config.Spec[name]
+			}
+		case last.DeployedValues == nil:
+			continue
+		}
+		delete(changed, storeSetting)
+		current, err = replaceSettings(current, provider, changed)
+		if err != nil {
+			return nil, err
 		}
 	}
-	return replaceSettings(current, "backup", replaced)
+	return current, nil
+}
+
+// changedSince returns the live value of each deployed field that has been changed without the chart. attempted holds the fields of Helm's
+// newest revision, which the chart may have applied too.
+func (c providerConfig) changedSince(deployed, attempted fields) (fields, error) {
+	changed := fields{}
+	for name, value := range deployed {
+		asDeployed, err1 := c.has(name, value)
+		asAttempted, err2 := c.has(name, attempted[name])
+		if err := errors.Join(err1, err2); err != nil {
+			return nil, err
+		}
+		if !asDeployed && !asAttempted {
+			changed[name] = c.Spec[name]
+		}
+	}
+	return changed, nil
+}
+
+// has reports whether a field of the spec has a value. The field may have further nested fields, such as defaults.
+func (c providerConfig) has(name string, value json.RawMessage) (bool, error) {
+	if value == nil || c.Spec[name] == nil {
+		return value == nil && c.Spec[name] == nil, nil
+	}
+	merged, err := fields{name: c.Spec[name]}.merge(fields{name: value})
+	return err == nil && jsonpatch.Equal(merged[name], c.Spec[name]), err
 }
 
 // plannedBackups returns provider-backup's settings as they will be after Helm has applied the plan's values. The chart's hook uses
 // server-side apply, which keeps the fields that an operator has set by hand.
 func (p *plan) plannedBackups() (s backupSettings, err error) {
 	ours, live := p.steading(), fields{}
-	if len(p.at.backupConfigs) > 0 {
-		maps.Copy(live, p.at.backupConfigs[0].Spec)
-	}
-	applied, next := settingsOf(ours.Last.Values, "backup"), settingsOf(ours.Values, "backup")
+	maps.Copy(live, p.at.configs[backupProvider].Spec)
+	applied, next := settingsOf(ours.Last.Values, backupProvider), settingsOf(ours.Values, backupProvider)
 	if ours.Last.Unfinished() {
-		applied, err = settingsOf(ours.Last.DeployedValues, "backup").merge(applied)
+		applied, err = settingsOf(ours.Last.DeployedValues, backupProvider).merge(applied)
 		if err != nil {
 			return s, err
 		}

@@ -78,6 +78,9 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	}
 	terminal.Say(o.Out, "Steading is uninstalled.")
 	o.wayBack.print(o.Out)
+	if !at.steading.Exists() && o.wayBack == nil {
+		terminal.Sayf(o.Out, "If an earlier run has saved a file %s-DATE.yaml, its first lines have the commands that bring the platform back.", savedValuesName)
+	}
 	if v := at.storeVolume(); v != nil {
 		terminal.Sayf(o.Out, "The object store's backups stay in the volume %s. To delete them for good:", v.Name)
 		terminal.Sayf(o.Out, `  kubectl patch persistentvolume %s -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'`, v.Name)

@@ -18,9 +18,11 @@ import (
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/crossplanechart"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
+	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
 
 const (
@@ -28,13 +30,14 @@ const (
 	annotationWayBack = "steading.dev/saved-by-uninstall"
 	// savedValuesHeader is the first line of the values that uninstall saves.
 	savedValuesHeader = "# Saved by kubectl steading uninstall. With this line, install adds no defaults to these values."
+	savedValuesName   = "steading-values"
 	// chartManager is the field manager of the chart's hook.
 	chartManager = "steading-chart"
 )
 
 var (
-	providers = []string{"runtime", "forgejo", "engine", "backup"}
-	exports   = client.NewRef("backup.steading.dev", "v1alpha1", "tenantexports")
+	exports          = client.NewRef("backup.steading.dev", "v1alpha1", "tenantexports")
+	tenantComposites = client.Ref{Resource: steading.GroupVersion.WithResource("xtenants")}
 )
 
 // A wayBack holds the commands that install the same platform again, and restore its newest backups.
@@ -67,7 +70,7 @@ func (o *Uninstall) saveSteps(ctx context.Context, at *cluster) ([]step, error) 
 		return nil, nil
 	}
 	keys := at.secret(keysSecret(&values{}, at))
-	if !at.steading.Exists() && (keys == nil || len(at.backupConfigs) == 0) {
+	if !at.steading.Exists() && (keys == nil || at.configs[backupProvider].Spec == nil) {
 		return nil, nil
 	}
 	w, err := o.planWayBack(ctx, at)
@@ -120,20 +123,18 @@ func (at *cluster) savedTenants() (all []*tenantManifest) {
 }
 
 func (o *Uninstall) planWayBack(ctx context.Context, at *cluster) (*wayBack, error) {
-	all, err := o.savedValues(ctx, at)
+	all, err := at.savedValues()
 	if err != nil {
 		return nil, err
 	}
 	_, v, err1 := edit(all, func(*values) error { return nil })
 	valuesText, err2 := yaml.JSONToYAML(all)
-	tenantsText, err3 := encodeDocuments(at.savedTenants())
-	saved, err4 := at.savedSecrets(v, all)
-	directory, err5 := os.Getwd()
-	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
+	saved, err3 := at.savedSecrets(v, all)
+	if err := errors.Join(err1, err2, err3); err != nil {
 		return nil, err
 	}
-	w := &wayBack{Directory: directory}
-	install := []string{"kubectl steading install", "--values " + w.add("steading-values", ".yaml", slices.Concat([]byte(savedValuesHeader+"\n"), valuesText))}
+	w := &wayBack{}
+	install := []string{"kubectl steading install", "--values " + w.add(savedValuesName, ".yaml", valuesText)}
 	if saved.keys != nil || len(saved.others) > 0 {
 		text, err := encodeSecrets(saved)
 		if err != nil {
@@ -151,31 +152,30 @@ func (o *Uninstall) planWayBack(ctx context.Context, at *cluster) (*wayBack, err
 		return nil, err
 	}
 	w.Commands = []string{strings.Join(append(install, source...), " ")}
-	return w, o.addTenants(ctx, at, w, tenantsText)
+	if err := o.addTenants(ctx, at, w); err != nil {
+		return nil, err
+	}
+	// Repeat the commands in the values file, because the terminal's output may be gone when they are needed.
+	header := savedValuesHeader + "\n# To install the same platform again, run:\n#   " + strings.Join(w.Commands, "\n#   ") + "\n"
+	w.contents[0] = slices.Concat([]byte(header), valuesText)
+	return w, nil
 }
 
 // savedValues returns the release's values, with the live settings that an operator has set or changed without the chart. It omits the
 // settings that the chart derives, such as the versions of images.
-func (o *Uninstall) savedValues(ctx context.Context, at *cluster) ([]byte, error) {
+func (at *cluster) savedValues() ([]byte, error) {
 	all, err := at.currentValues()
 	if err != nil {
 		return nil, err
 	}
-	for _, provider := range providers {
-		configs, err := list[providerConfig](ctx, o.Caller, defaultConfigOf(provider))
+	for provider, config := range at.configs {
+		all, err = replaceSettings(all, provider, config.handWritten())
 		if err != nil {
 			return nil, err
 		}
-		for _, config := range configs {
-			all, err = replaceSettings(all, provider, config.handWritten())
-			if err != nil {
-				return nil, err
-			}
-		}
 	}
-	if at.steading.Unfinished() && len(at.backupConfigs) > 0 { // The values may name a bucket that has not received a backup.
-		live := at.backupConfigs[0].Spec
-		all, err = replaceSettings(all, "backup", fields{"destination": live["destination"], "earlierDestinations": live["earlierDestinations"]})
+	if live := at.configs[backupProvider].Spec; at.steading.Unfinished() && live != nil { // The values may name a bucket that has no backups.
+		all, err = replaceSettings(all, backupProvider, fields{"destination": live["destination"], "earlierDestinations": live["earlierDestinations"]})
 		if err != nil {
 			return nil, err
 		}
@@ -266,17 +266,27 @@ func (w *wayBack) sourceFlags(at *cluster, v *values) (flags []string, _ error) 
 
 // addTenants adds the commands that create the tenants as they are now, and restore the environments of those that have backups. A backup
 // also contains its Tenant, but with the members of that time.
-func (o *Uninstall) addTenants(ctx context.Context, at *cluster, w *wayBack, manifests []byte) error {
-	if len(manifests) == 0 {
+func (o *Uninstall) addTenants(ctx context.Context, at *cluster, w *wayBack) error {
+	all := at.savedTenants()
+	if len(all) == 0 {
 		return nil
 	}
-	backups, err := list[backupv1.TenantExport](ctx, o.Caller, exports)
-	if err != nil {
+	backups, err1 := list[backupv1.TenantExport](ctx, o.Caller, exports)
+	composites, err2 := list[object](ctx, o.Caller, tenantComposites)
+	// Each backup belongs to the UID of a composite, so let the new Tenant read everything that this one can.
+	for _, c := range composites {
+		if i := slices.IndexFunc(all, func(t *tenantManifest) bool { return t.Metadata.Name == c.Labels["crossplane.io/claim-name"] }); i >= 0 {
+			predecessors := at.tenant(all[i].Metadata.Name).Annotations[names.AnnotationAdoptFrom]
+			all[i].Metadata.Annotations = map[string]string{names.AnnotationAdoptFrom: bundles.AdoptFrom(string(c.UID), predecessors)}
+		}
+	}
+	manifests, err3 := encodeDocuments(all)
+	if err := errors.Join(err1, err2, err3); err != nil {
 		return err
 	}
 	file := w.add("steading-tenants", ".yaml", manifests)
 	w.Commands = append(w.Commands, "kubectl apply -f "+file, "kubectl wait --for=condition=Ready --timeout=10m -f "+file)
-	for _, t := range at.savedTenants() {
+	for _, t := range all {
 		name := t.Metadata.Name
 		w.Tenants = append(w.Tenants, name)
 		if slices.ContainsFunc(backups, func(e backupv1.TenantExport) bool { return e.Namespace == names.TenantNamespace(name) && hasBundle(e) }) {
@@ -298,7 +308,11 @@ func (w *wayBack) add(base, extension string, content []byte) string {
 	return name
 }
 
-func (w *wayBack) save() error {
+func (w *wayBack) save() (err error) {
+	w.Directory, err = os.Getwd()
+	if err != nil {
+		return err
+	}
 	for i, name := range w.Files {
 		if err := writeNew(name, w.contents[i]); err != nil {
 			return err

@@ -6,7 +6,11 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/recovery"
+	"github.com/steading-dev/steading/providers/internal/adoption"
 )
+
+// AdoptFrom returns the value of the adoption annotation for the successor of a Tenant, from that Tenant's UID and annotation.
+func AdoptFrom(uid, annotation string) string { return adoption.Join(uid, annotation) }
 
 type importTenantCommand struct {
 	Tenant, As, OwnEndpoint string
