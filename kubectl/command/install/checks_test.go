@@ -299,6 +299,16 @@ func TestAllComponentsAreChecked(t *testing.T) {
 	}
 }
 
+func TestSecretThatExistsByNowIsNotReportedAsMissing(t *testing.T) {
+	const namespace = "/api/v1/namespaces/n/"
+	waiting := answers{namespace + "pods": `items: [{metadata: {namespace: "n", name: p}, status: {containerStatuses: [{state: {waiting: {message: 'secret "s" not found'}}}]}}]`}
+	for want, at := range []answers{waiting.with(answers{namespace + "secrets/s": "{}"}), waiting} {
+		if lines := (follower{Caller: at.serve(t, "follow")}).newLines(t.Context(), []string{"n"}, map[string]bool{}); len(lines) != want {
+			t.Errorf("got %q, want %d lines", lines, want)
+		}
+	}
+}
+
 func TestPullErrorsAndPendingVolumesAreReportedOnce(t *testing.T) {
 	const namespace = "/api/v1/namespaces/n/"
 	news := func(age time.Duration, event string) string {

@@ -130,7 +130,11 @@ func dialLoopback(ctx context.Context, network, address string) (net.Conn, error
 // spaces count as one.
 func (a answers) want(t *testing.T, line string, phrases ...string) {
 	t.Helper()
-	out := a.run(t, line)
+	wantPhrases(t, line, a.run(t, line), phrases...)
+}
+
+func wantPhrases(t *testing.T, line, out string, phrases ...string) {
+	t.Helper()
 	for _, phrase := range phrases {
 		phrase, absent := strings.CutPrefix(phrase, "!")
 		if strings.Contains(strings.Join(strings.Fields(out), " "), phrase) == absent {
