@@ -161,7 +161,7 @@ func (c *composition) onCluster() error {
 }
 
 func (c *composition) boundary() boundary.Parts {
-	return boundary.Parts{BehindLogin: c.exposure.BehindLogin(), Network: c.egress.Network(), Proxy: c.egress.Proxy(c.power)}
+	return boundary.Parts{Power: c.power, BehindLogin: c.exposure.BehindLogin(), Network: c.egress.Network(), Proxy: c.egress.Proxy(c.power)}
 }
 
 func (c *composition) releases() release.Releases {

@@ -14,8 +14,11 @@ import (
 // may have less CPU than entitles the namespace to a pod, so the quota that follows from the size can be too low for the granted services.
 const sparePods = 5
 
+func podsFor(services int) int64 { return int64(services) + sparePods }
+
 // Parts are the parts of the Boundary that other packages compute.
 type Parts struct {
+	Power       steading.Power
 	BehindLogin bool
 	Network     *steading.Network
 	Proxy       *runtimev1.ProxyParameters
@@ -46,8 +49,12 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 		BehindLogin: parts.BehindLogin,
 		Owners:      t.Owners,
 	}
-	if pods := int64(len(g.Workspace.GetServices())) + sparePods; pods > runtimev1.MostPods(p.Caps) {
-		p.Pods = pods
+	if parts.Power != steading.PowerStopped { // A stopped environment frees its room, since it may stay stopped for a long time.
+		keepRoomForRollback(e, &p)
+	}
+	p.Pods = max(p.Pods, podsFor(len(g.Workspace.GetServices())))
+	if p.Pods <= runtimev1.MostPods(p.Caps) {
+		p.Pods = 0
 	}
 	if t.AllowedImagesFor == runtimev1.ImageScopeAllPods {
 		p.AllowedImages = t.AllowedImages

@@ -136,12 +136,18 @@ func (d *decider) replace(a Applicant, h *Allocation) {
 }
 
 // allocate returns the allocation for a new grant. Lowering a namespace's quota evicts no pods, so the previous size stays reserved until
-// it is known to be unused.
+// it is known to be unused. On a cluster, a stopped environment keeps that reservation too, because its namespace has the previous size
+// until the Boundary is lowered, and a start could be rolled back to that size.
 func (a Applicant) allocate(g v1alpha1.Grant) *Allocation {
 	h := &Allocation{Grant: g, Request: a.Request}
-	if a.Granted != nil {
-		h.Grant.GivenBack = a.givenBack()
+	if a.Granted == nil {
+		return h
+	}
+	h.Grant.GivenBack = a.givenBack()
+	if a.Granted.Grant.OnMachine() {
 		h.Reserve(a.Granted.Counts())
+	} else {
+		h.Reserve(a.Granted.full())
 	}
 	return h
 }

@@ -173,6 +173,11 @@ func (h *Allocation) Reserve(r *steading.Resources) {
 	}
 }
 
+// Settle lowers the reservation to the namespace's limit, and then raises it to cover inUse, which may be nil.
+func (h *Allocation) Settle(limit steading.Resources, inUse *steading.Resources) {
+	h.Reserve(larger(new(limit.Min(*h.full())), inUse))
+}
+
 // A Decision holds the result of admission for one applicant.
 type Decision struct {
 	// UID of the Placement.

@@ -207,9 +207,7 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 		return errors.Wrap(err, "cannot read the quota")
 	}
 	counted := equality.Semantic.DeepEqual(q.Spec.Hard, q.Status.Hard)
-	lasting := quota(mg.Spec.ForProvider)
-	e.raiseQuotaForSidecars(lasting)
-	if counted && equality.Semantic.DeepEqual(q.Spec.Hard, lasting.Spec.Hard) {
+	if counted && e.showsUsage(mg.Spec.ForProvider, q) {
 		mg.Status.AtProvider.Quota = &v1alpha1.CountedQuota{Generation: mg.GetGeneration(), InUse: usageOverQuota(q)}
 	}
 	if !counted && !framework.IsReady(mg) {
@@ -221,6 +219,17 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	}
 	framework.MarkReady(mg)
 	return nil
+}
+
+// showsUsage reports whether the quota's status shows how much the environment uses beyond its caps. While a Task raises the quota, the
+// usage includes the Task's pods, so the status can only show that everything fits.
+func (e *external) showsUsage(p v1alpha1.BoundaryParameters, q *corev1.ResourceQuota) bool {
+	lasting, raised := quota(p), quota(p)
+	e.raiseQuotaForSidecars(lasting)
+	e.raiseQuota(raised, p.Class)
+	lasting.Status = corev1.ResourceQuotaStatus{Hard: lasting.Spec.Hard, Used: q.Status.Used}
+	return equality.Semantic.DeepEqual(q.Spec.Hard, lasting.Spec.Hard) ||
+		equality.Semantic.DeepEqual(q.Spec.Hard, raised.Spec.Hard) && usageOverQuota(lasting) == nil
 }
 
 // usageOverQuota returns the usage of the resources that exceed the quota, or nil. Usage can exceed a quota that was lowered, because

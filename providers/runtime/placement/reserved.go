@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
-// release sets each allocation's reservation to the usage that the Boundary reports above the granted size. If the Boundary's status is not
-// current, as during an outage, the reservation is unchanged.
+// release sets each allocation's reservation to what its namespace may still use above the granted size: the room that the Boundary keeps
+// for a rollback, and the usage that it reports. If the Boundary's status is not current, as during an outage, the reservation is unchanged.
 func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*admission.Allocation) error {
 	boundaries, err := p.boundaries(ctx, p.client)
 	if err != nil {
@@ -30,18 +30,18 @@ func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*adm
 		pl := &p.placements[i]
 		h, b := granted[pl.UID], boundaries[pl.Spec.ForProvider.Identity.UID]
 		if h != nil && b != nil && countedWith(b, h.Grant) {
-			h.Reserve(b.Status.AtProvider.Quota.InUse)
+			h.Settle(b.Spec.ForProvider.Caps, b.Status.AtProvider.Quota.InUse)
 		}
 	}
 	return nil
 }
 
-// reservedAnew reports whether this reconcile added a reservation. The tenant must then be requeued to release the reservation later. If a
+// reservedAnew reports whether this reconcile added or changed a reservation. The tenant must then be requeued to release it later. If a
 // size was raised and immediately lowered again, the Boundary never changed, so no watch event would cause that reconcile.
 func (p *reconciliation) reservedAnew() bool {
 	for i, d := range p.decisions {
 		before := p.state.Applicants[i].Granted
-		if d.Granted != nil && d.Granted.Reserved != nil && (before == nil || before.Reserved == nil) {
+		if d.Granted != nil && d.Granted.Reserved != nil && (before == nil || before.Reserved == nil || !before.Reserved.Equal(*d.Granted.Reserved)) {
 			return true
 		}
 	}
@@ -76,8 +76,8 @@ func reservesAny(granted map[types.UID]*admission.Allocation, boundaries map[typ
 	return false
 }
 
-// countedWith reports whether the Boundary's quota status reflects the granted caps.
+// countedWith reports whether the Boundary's quota status is current, and its caps cover the granted caps.
 func countedWith(b *v1alpha1.Boundary, g v1alpha1.Grant) bool {
-	q := b.Status.AtProvider.Quota
-	return q != nil && q.Generation == b.Generation && g.Caps != nil && g.Caps.Equal(b.Spec.ForProvider.Caps)
+	q, caps := b.Status.AtProvider.Quota, b.Spec.ForProvider.Caps
+	return q != nil && q.Generation == b.Generation && g.Caps != nil && caps.Max(*g.Caps).Equal(caps)
 }

@@ -59,6 +59,7 @@ func TestAReservationIsReleasedOnceTheUsageFitsTheQuota(t *testing.T) {
 	}{
 		{"Its boundary has the caps from before.", capped(storage("72Gi"), nil), true, "72Gi"},
 		{"Its boundary has the new caps, and the quota the old.", old, true, "72Gi"},
+		{"Its boundary keeps room for a rollback.", capped(storage("64Gi"), nil), true, "64Gi"},
 		{"The quota has the new caps, and more is in use.", capped(storage("4Gi"), sizeOf("0", "0", "60Gi")), true, "60Gi"},
 		{"Less of it is in use.", capped(storage("4Gi"), sizeOf("0", "0", "5Gi")), true, "5Gi"},
 		{"It all fits.", capped(storage("4Gi"), nil), false, "72Gi"},

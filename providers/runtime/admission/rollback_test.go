@@ -1,0 +1,22 @@
+package admission
+
+import (
+	"testing"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestAStartNeedsThePreviousSizeUntilTheNamespaceIsLowered(t *testing.T) {
+	large, small := steading.MustResources("4", "8Gi", "10Gi"), steading.MustResources("2", "4Gi", "10Gi")
+	h := Applicant{Granted: &Allocation{Grant: v1alpha1.Grant{Caps: large, GivenBack: true}}}.allocate(v1alpha1.Grant{Caps: small})
+	if !h.Counts().Memory.IsZero() {
+		t.Errorf("the stopped environment counts %s", amounts(*h.Counts()))
+	}
+	for _, tc := range []struct{ namespace, want *steading.Resources }{{large, large}, {small, small}, {large, small}} {
+		h.Settle(*tc.namespace, nil)
+		if !h.full().Equal(*tc.want) {
+			t.Errorf("with a namespace of %s, a start needs %s, want %s", amounts(*tc.namespace), amounts(*h.full()), amounts(*tc.want))
+		}
+	}
+}
