@@ -289,6 +289,25 @@ func (s observation) rolledBack(last helm.Record) decision {
 		return s.rollbackAgain(v)
 	}
 	v.served = s.rollout != nil && s.rollout.Done
+	return s.withQuotaRejection(v, last)
+}
+
+// withQuotaRejection fails a rolled-back release whose restored pods the quota rejects. That happens if a stop has freed the room of the
+// earlier size.
+func (s observation) withQuotaRejection(v decision, last helm.Record) decision {
+	if s.rollout == nil || s.rollout.Done || s.reportedCause().Reason == "" {
+		return v
+	}
+	v.again = s.rollout.Recheck
+	if s.rollout.Reason != steading.ReasonQuotaExceeded {
+		return v
+	}
+	if left := last.Created.Add(quiet).Sub(s.now); left > 0 { // The rejection may still be that of the failed change.
+		v.again = left
+		return v
+	}
+	v.state = v1alpha1.ReleaseFailed
+	v.message += ". The restored version cannot start either: " + s.rollout.Message
 	return v
 }
 

@@ -331,3 +331,18 @@ func TestAChangeBeginsWithTheFirstRevisionOfItsRequest(t *testing.T) {
 		t.Errorf("it began with record %d", got)
 	}
 }
+
+func TestARollbackThatTheQuotaRejectsIsAFailure(t *testing.T) {
+	for age, want := range map[time.Duration]v1alpha1.ReleaseState{time.Second: v1alpha1.ReleaseRolledBack, time.Minute: v1alpha1.ReleaseFailed} {
+		v := observation{
+			parameters: fixture.Parameters("2"), usable: true, now: now,
+			history: helm.History{{Revision: 3, Status: helmrelease.StatusDeployed, Request: one, Failed: two, Created: now.Add(-age)}},
+			status:  v1alpha1.ReleaseObservation{FailedRequest: two, Rollback: steading.Rollback{Reason: "ContainerCrashing", Message: "exit code 1"}},
+			rollout: &rollout.Progress{Failing: true, Reason: steading.ReasonQuotaExceeded, Message: "exceeded quota"},
+		}.evaluate()
+		failed := want == v1alpha1.ReleaseFailed
+		if v.state != want || v.act != noAction || v.failed != two || strings.HasSuffix(v.message, "exceeded quota") != failed || (v.again == 0) != failed {
+			t.Errorf("after %s: got %+v, want the state %s", age, v, want)
+		}
+	}
+}

@@ -258,7 +258,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		}
 	}
 	r, err = e.explain(ctx, mg.Spec.ForProvider, w, r, last.Created)
-	return &r, err
+	return new(e.explainStall(ctx, w, r)), err
 }
 
 // explain adds information from events to an unfinished rollout's progress.
