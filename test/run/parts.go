@@ -75,6 +75,7 @@ var parts = []part{
 		{dir: "kubectl/cli/sshconfig"},
 		{dir: "internal/client/forge"},
 		{dir: "kubectl/command/composecompat"},
+		{dir: "kubectl/command/up"},
 		{dir: "providers/internal/proxyenv"},
 	}},
 	{name: "node-versions", target: "test-node-versions"},

@@ -3,6 +3,7 @@ package containercmd
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -10,9 +11,12 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/generatedsecrets"
 	"github.com/steading-dev/steading/kubectl/cli/cmdline"
+	"github.com/steading-dev/steading/kubectl/cli/terminal"
+	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
 func secretCommand(c *client.Client) *cobra.Command {
@@ -40,7 +44,11 @@ func secretCommand(c *client.Client) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			text, err := formatGenerated(values, client.NameOf(s.Environment), strings.Join(s.Rest, " "))
+			name := strings.Join(s.Rest, " ")
+			if warning := unusedWarning(s.Environment, values, name); warning != "" {
+				terminal.Say(cmd.ErrOrStderr(), warning)
+			}
+			text, err := formatGenerated(values, client.NameOf(s.Environment), name)
 			if err != nil {
 				return err
 			}
@@ -50,9 +58,25 @@ func secretCommand(c *client.Client) *cobra.Command {
 	}
 }
 
+func secretVariable(name string) string {
+	return generatedsecrets.Prefix + strings.TrimPrefix(name, generatedsecrets.Prefix)
+}
+
+// unusedWarning returns a warning if the environment does not use the generated value with the given name, or "".
+func unusedWarning(e *steading.Environment, values generatedsecrets.Values, name string) string {
+	switch variable, use := secretVariable(name), compose.SecretUseOf(e); {
+	case slices.Contains(use.Supplied, variable):
+		return fmt.Sprintf("Warning: the services do not use a generated value for %s. An \"up\" has supplied another value from .env or the shell.", variable)
+	case len(values[variable]) > 0 && !slices.Contains(use.Generated, variable):
+		return fmt.Sprintf("Warning: the claim does not refer to %s. Unless one of its Secrets does, this value is not in use.", variable)
+	default:
+		return ""
+	}
+}
+
 // formatGenerated returns the value with the given name, whose prefix is optional. For an empty name, it returns the list of names.
 func formatGenerated(values generatedsecrets.Values, environment, name string) (string, error) {
-	value, found := values[generatedsecrets.Prefix+strings.TrimPrefix(name, generatedsecrets.Prefix)]
+	value, found := values[secretVariable(name)]
 	switch {
 	case len(values) == 0:
 		return "", fmt.Errorf("environment %s has no generated secrets: write ${STEADING_SECRET_NAME} in its compose file, or $(STEADING_SECRET_NAME) in its claim", environment)

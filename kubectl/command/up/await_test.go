@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client/trace"
@@ -62,6 +64,20 @@ func TestRollbackIsAnnouncedOnlyForAFailedChange(t *testing.T) {
 	} {
 		if got := rollbackNote(tc.stored, of("new", ""), &trace.Cause{Reason: tc.reason}); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%s: got %q, want %q at its beginning", name, got, tc.want)
+		}
+	}
+}
+
+func TestAFailedUpgradeWithABackupAnnouncesTheRestore(t *testing.T) {
+	stored, e := &steading.Environment{}, &steading.Environment{}
+	stored.Status.DeployedVersion = "1"
+	e.Spec = steading.EnvironmentSpec{BackupBeforeUpgrade: true, Services: []steading.Service{{Name: "app"}}}
+	for updated, want := range map[xpv2.ConditionReason]string{steading.ReasonUpdating: "with the data of the backup", steading.ReasonCurrent: "does not revert data"} {
+		e.Status.Conditions = []xpv2.Condition{{Type: steading.ConditionUpdated, Reason: updated}}
+		for _, reason := range []string{"ContainerCrashing", "RolledBack"} {
+			if got := rollbackNote(stored, e, &trace.Cause{Reason: reason}); !strings.Contains(got, want) {
+				t.Errorf("%s and %s: got %q, want %q in it", updated, reason, got, want)
+			}
 		}
 	}
 }

@@ -64,6 +64,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 			}
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args
+			o.confirmed, _ = cmd.Flags().GetBool("yes") // The flag comes from docker compose.
 			o.SendIgnored = sendIgnored(cmd)
 			return o.Run(cmd.Context())
 		},

@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project/compose"
@@ -53,8 +54,29 @@ func sayRestarts(to io.Writer, stored, e *steading.Environment) {
 			restarted = append(restarted, shown(name))
 		}
 	}
-	if len(restarted) > 0 {
+	switch {
+	case len(restarted) == 0:
+	case runsEarlierVersion(stored):
+		terminal.Say(to, "This replaces a change that was not deployed. Only the services that differ from the running version are restarted")
+	default:
 		terminal.Say(to, "This changes and restarts "+abbreviateList(restarted))
+	}
+}
+
+// runsEarlierVersion reports whether the claim's last change was refused or undone, so that its spec does not describe the running pods.
+func runsEarlierVersion(e *steading.Environment) bool {
+	return refusesChange(e) || retryCommand(e) != ""
+}
+
+// retryCommand returns the command that retries the claim's last change if that change has failed and was undone, and "" otherwise.
+func retryCommand(e *steading.Environment) string {
+	switch e.Status.GetCondition(steading.ConditionDeployed).Reason {
+	case steading.ReasonRolledBack:
+		return `"up --force-recreate"`
+	case steading.ReasonUpdateFailed:
+		return "kubectl steading update " + client.NameOf(e)
+	default:
+		return ""
 	}
 }
 
@@ -72,13 +94,16 @@ func servicesBeyond(e, other *steading.Environment) (all []string) {
 func rollbackNote(stored, e *steading.Environment, cause *trace.Cause) string {
 	failures := []string{string(steading.ReasonContainerCrashing), string(steading.ReasonCheckFailing), string(steading.ReasonImagePull)}
 	const limits = "A rollback does not run tasks, and does not revert data or files. "
+	upgrading := e.Spec.BackupBeforeUpgrade && e.Status.GetCondition(steading.ConditionUpdated).Reason == steading.ReasonUpdating
 	switch {
 	case cause == nil:
 		return ""
+	case upgrading && (slices.Contains(failures, cause.Reason) || cause.Reason == string(steading.ReasonRolledBack)):
+		return "If the upgrade does not recover, the previous versions return with the data of the backup from before the upgrade. "
 	case cause.Reason == string(steading.ReasonRolledBack) && len(e.Spec.Services) > 0:
 		return limits
 	case slices.Contains(failures, cause.Reason) && stored.Status.DeployedVersion != "" && len(changedContainers(stored, e)) > 0:
-		return "Unless the environment recovers, the change will be rolled back soon. " + limits
+		return "Unless the environment recovers, the change will be rolled back soon, and only \"up --force-recreate\" retries the same version. " + limits
 	default:
 		return ""
 	}

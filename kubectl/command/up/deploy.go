@@ -92,7 +92,12 @@ func (d *deployment) writeAndSend(ctx context.Context, secretReplaced bool) erro
 	}
 	if stored.Status.Power == steading.PowerRunning {
 		sayRestarts(d.Err, stored, e)
-		power.SayFollowers(d.Err, e, changedContainers(stored, e))
+		if !runsEarlierVersion(stored) {
+			power.SayFollowers(d.Err, e, changedContainers(stored, e))
+		}
+	}
+	if retry := retryCommand(stored); retry != "" && verb == "unchanged" {
+		terminal.Say(d.Err, "This version has failed, and is not tried again. To retry it, run "+retry)
 	}
 	if err := d.Report(e, verb); err != nil || sent {
 		return err

@@ -1,26 +1,85 @@
-package up
+package up_test
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestUpWarnsWhenAServiceWithDataSwitchesItsGeneratedPassword(t *testing.T) {
-	const generated = "$(STEADING_SECRET_DB)"
-	claim := func(volume, password string) *steading.Environment {
-		db := steading.Service{Name: "db", Env: []steading.ServiceVariable{{Name: "POSTGRES_PASSWORD", Value: password}}}
-		db.Mounts = []steading.Mount{{Volume: volume}}
-		return &steading.Environment{Spec: steading.EnvironmentSpec{Services: []steading.Service{db}}}
+const (
+	toSupplied  = "STEADING_SECRET_DB is set in .env, and replaces the generated value"
+	toGenerated = "STEADING_SECRET_DB is not set in .env or the shell"
+)
+
+// secretProject returns the files of a project whose service db has the given keys.
+func secretProject(keys string) map[string]string {
+	return map[string]string{
+		"compose.yaml": "name: shop\nservices: {db: {image: '${APP_IMAGE}', entrypoint: [run], " + keys + "}}\nsecrets: {password: {environment: STEADING_SECRET_DB}}",
+		"db.env":       "KEY=${STEADING_SECRET_DB}\n",
 	}
-	for _, tc := range []struct {
-		volume, before, after string
-		warnings              int
-	}{{"data", "own", generated, 1}, {"data", generated, "own", 1}, {"data", generated, generated, 0}, {"data", "own", "other", 0}, {"", "own", generated, 0}} {
-		p := &deployPlan{stored: claim(tc.volume, tc.before), claim: claim(tc.volume, tc.after)}
-		p.noteSwitchedPasswords()
-		if len(p.notes) != tc.warnings {
-			t.Errorf("%+v: got %q", tc, p.notes)
+}
+
+func (c *cluster) supply(value string) {
+	c.t.Helper()
+	c.write(map[string]string{".env": "HOST=db\nSTEADING_SECRET_DB=" + value})
+}
+
+func (c *cluster) wantNoWarning(line string) {
+	c.t.Helper()
+	if out := c.wantExit(line, 0); strings.Contains(out, "Warning") {
+		c.t.Errorf("%s prints a warning:\n%s", line, out)
+	}
+}
+
+func TestUpNamesASecretThatSwitchesWhereverItIsUsed(t *testing.T) {
+	for name, keys := range map[string]string{
+		"Variable":          "environment: {KEY: '${STEADING_SECRET_DB:-dev}'}",
+		"WithOtherVariable": "environment: {URL: 'postgres://app:${STEADING_SECRET_DB}@${HOST}'}",
+		"ComposeSecret":     "secrets: [password]",
+		"EnvFile":           "env_file: db.env",
+		"Command":           "command: [--password, '${STEADING_SECRET_DB}']",
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCluster(t, secretProject(keys))
+			c.supply("laptop")
+			c.wantNoWarning("up")
+			c.supply("")
+			c.wantExit("up", 0, toGenerated, "secrets.md#rotate-a-password")
+			c.wantNoWarning("up")
+			c.supply("laptop")
+			c.wantExit("up", 0, toSupplied)
+			c.wantNoWarning("up")
+		})
+	}
+}
+
+func TestUpFindsASwitchInTheClaimOfAnEarlierRelease(t *testing.T) {
+	for _, keys := range []string{"secrets: [password]", "env_file: db.env"} {
+		c := newCluster(t, secretProject(keys))
+		forget := func() {
+			c.edit(func(e *steading.Environment) { delete(e.Annotations, names.AnnotationComposeSources) })
 		}
+		c.wantNoWarning("up")
+		forget()
+		c.wantNoWarning("up")
+		forget()
+		t.Setenv("STEADING_SECRET_DB", "laptop")
+		c.wantExit("up", 0, "STEADING_SECRET_DB is set in the shell")
+		forget()
+		c.wantNoWarning("up")
+		forget()
+		t.Setenv("STEADING_SECRET_DB", "")
+		c.wantExit("up", 0, toGenerated)
+	}
+}
+
+func TestUpWarnsAboutAnEditThatReplacesASecret(t *testing.T) {
+	c := newCluster(t, secretProject("environment: {SEED: own}"))
+	c.wantNoWarning("up")
+	for _, value := range []string{"${STEADING_SECRET_DB}", "${STEADING_SECRET_DB2}", "own"} {
+		c.write(secretProject("environment: {SEED: '" + value + "'}"))
+		c.wantExit("up", 0, "this change replaces a secret of db")
 	}
 }

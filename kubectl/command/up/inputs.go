@@ -59,7 +59,8 @@ func (r *inputReader) readFor(ctx context.Context, p *project.Project, stored *s
 	r.bind(ctx, p, stored)
 	return &planner{
 		Flags: flags, mode: r.mode, project: p, stored: stored, images: images, bystanders: bystanders, largest: largest, inspect: inspect, amend: r.Amend,
-		recordsSources: r.DryRun != client.DryRunClient && r.Project == nil && !r.mode.inWatch(),
+		recordsSources:   r.DryRun != client.DryRunClient && r.Project == nil && !r.mode.inWatch(),
+		recordsSecretUse: r.DryRun != client.DryRunClient && r.Project == nil,
 	}, nil
 }
 

@@ -28,6 +28,9 @@ type Options struct {
 	// Guard is an optional wrapper around the function that writes the Secrets and the claim. It may return an error instead of calling
 	// that function.
 	Guard func(ctx context.Context, write func() error) error
+
+	// confirmed skips the prompt before a secret switches.
+	confirmed bool
 }
 
 // Flags holds the settings that determine what up deploys. It has no client and no streams, so a [planner] can use it.

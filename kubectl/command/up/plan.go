@@ -25,6 +25,8 @@ type deployPlan struct {
 	restarts restarts
 	// earlierExits lists the exits that have happened before this up, and that must not abort it.
 	earlierExits []containercmd.Exit
+	// switchesSecrets is true if a secret switches between a generated and a supplied value.
+	switchesSecrets bool
 	// notes explain the decisions that the user may not expect.
 	notes notes
 }
@@ -39,9 +41,10 @@ func (pl *planner) plan(t translation, e *steading.Environment, earlierExits []c
 	pl.requestRestarts(p)
 	pl.postponeCorrections(p)
 	pl.recordSources(p)
+	pl.recordSecretUse(p)
 	pl.noteUndeliveredEdits(p)
 	pl.noteNetwork(p)
-	p.noteSwitchedPasswords()
+	pl.noteSwitchedSecrets(p)
 	p.switches = pl.switches(t.selection, e)
 	if !pl.mode.inWatch() {
 		p.stopRolledBack()

@@ -36,6 +36,10 @@ type planner struct {
 	// recordsSources is false for a client dry run and for a preview, since no command changes them from a checkout. It is also false
 	// for a rebuild, which keeps the existing records.
 	recordsSources bool
+	// recordsSecretUse is false for a preview, and for a client dry run, whose manifest must not depend on the user's variables.
+	recordsSecretUse bool
+	// storedSecret is the data of the services' Secret on the cluster. It is nil if the Secret was not read.
+	storedSecret map[string][]byte
 }
 
 // A translation is the project in the terms of a claim.

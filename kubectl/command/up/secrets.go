@@ -38,17 +38,17 @@ func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSec
 }
 
 // fit sets the names of the stack's Secrets, and adds revisions to their keys. A member's keys get no revisions, because computing them
-// requires reading the stored Secret, which a member may not do.
-func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) error {
+// requires reading the stored Secret, which a member may not do. fit returns the stored data if it has read it.
+func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) (stored map[string][]byte, _ error) {
 	stack.PrefixSecrets(s.prefix)
 	if dryRun || s.prefix != "" {
-		return nil
+		return stored, nil
 	}
-	old, err := s.read(ctx, names.ComposeSecret(s.of.Name))
+	stored, err := s.read(ctx, names.ComposeSecret(s.of.Name))
 	if err == nil {
-		stack.VersionSecretKeys(old)
+		stack.VersionSecretKeys(stored)
 	}
-	return err
+	return stored, err
 }
 
 // checkComplete prevents a member from replacing the Secret with one that is missing the values of services that this up leaves unchanged.

@@ -23,6 +23,8 @@ type source struct {
 	Postponed bool `json:"postponed,omitempty"`
 	// Has07 is true if none of [correctionsOf07] is omitted from the claim. Earlier releases do not set it.
 	Has07 bool `json:"has07,omitempty"`
+
+	compose.SecretUse
 }
 
 // sourcesOf returns the source record of each service, keyed by the service's name in the claim. A claim written by an earlier release has
@@ -54,9 +56,13 @@ func (pl *planner) recordSources(p *deployPlan) {
 			}
 		}
 	}
+	setSources(e, all)
+	recordVolumeNames(e, stack)
+}
+
+func setSources(e *steading.Environment, all map[string]source) {
 	text, _ := json.Marshal(all) //nolint:errchkjson // The records contain only strings and booleans.
 	e.Annotations[names.AnnotationComposeSources] = string(text)
-	recordVolumeNames(e, stack)
 }
 
 // volumeNamesOf returns the recorded name of each volume of the compose file, by its key.

@@ -113,6 +113,9 @@ func (op *operation) run(ctx context.Context, p *project.Project) error {
 		return err
 	}
 	planned.notes.print(op.Err)
+	if err := op.confirmSwitchedSecrets(ctx, planned); err != nil {
+		return err
+	}
 	sayWhatChanges(op.Err, planned.stored, planned.claim, op.IsDryRun())
 	sayLeavingVolumes(op.Streams, planned.stored, planned.claim)
 	if op.DryRun == client.DryRunClient {
@@ -177,9 +180,11 @@ func (op *operation) prepare(ctx context.Context, pl *planner) (translation, err
 
 // plan reads the inputs that depend on the translation, which are the stored Secret and the exits of the pods, and returns the plan.
 func (op *operation) plan(ctx context.Context, pl *planner, t translation, secrets composeSecrets) (*deployPlan, error) {
-	if err := secrets.fit(ctx, t.stack, op.IsDryRun()); err != nil {
+	storedSecret, err := secrets.fit(ctx, t.stack, op.IsDryRun())
+	if err != nil {
 		return nil, err
 	}
+	pl.storedSecret = storedSecret
 	op.sender.folder.fit(t.stack, pl.stored)
 	e, err := pl.claim(t)
 	if err != nil {

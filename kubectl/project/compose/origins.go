@@ -36,6 +36,8 @@ type origins struct {
 	literal map[string]bool
 	// public is the set of the variables that are used in publicPaths.
 	public map[string]bool
+	// supplied holds the values that were interpolated in place of generated secrets, by variable.
+	supplied map[string]string
 	// upward lists the mount sources that are written with a leading "..", as they were before compose-go made them absolute.
 	upward []string
 	// scopes holds the functions that look up variables. There can be several, because an included compose file has its own .env.
@@ -43,7 +45,7 @@ type origins struct {
 }
 
 func newOrigins() *origins {
-	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}}
+	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}, supplied: map[string]string{}}
 }
 
 // watch installs the interpolation hooks. compose-go's Substitute hook does not receive the string's path in the file, so watch also
@@ -63,6 +65,9 @@ func (o *origins) watch(options *loader.Options) {
 			value, ok := scope(name)
 			if isGenerated(name, value) {
 				return generatedsecrets.Reference(name), true
+			}
+			if generatedsecrets.IsVariable(name) {
+				o.supplied[name] = value
 			}
 			if value != "" {
 				used = append(used, name)

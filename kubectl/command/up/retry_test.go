@@ -1,0 +1,38 @@
+package up_test
+
+import (
+	"strings"
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func setFalse(t xpv2.ConditionType, reason xpv2.ConditionReason) func(*steading.Environment) {
+	return func(e *steading.Environment) {
+		e.Status.SetConditions(xpv2.Condition{Type: t, Status: corev1.ConditionFalse, Reason: reason})
+	}
+}
+
+func TestAnUnchangedUpNamesTheCommandThatRetriesAFailedVersion(t *testing.T) {
+	for reason, want := range map[xpv2.ConditionReason]string{
+		steading.ReasonRolledBack: "up --force-recreate", steading.ReasonUpdateFailed: "kubectl steading update acme/shop",
+	} {
+		c := newJobsCluster(t)
+		c.want("up", "shop: db seed tests")
+		c.edit(setFalse(steading.ConditionDeployed, reason))
+		c.wantExit("up --wait=false", 0, "is not tried again", want, "unchanged")
+	}
+}
+
+func TestRevertingARefusedChangeAnnouncesNoRestart(t *testing.T) {
+	c := newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.edit(func(e *steading.Environment) { e.Spec.Services[0].Image = "refused.example.com/db" })
+	c.edit(setFalse(steading.ConditionAdmitted, steading.ReasonImageDenied))
+	if out := c.wantExit("up --wait=false", 0, "replaces a change that was not deployed"); strings.Contains(out, "changes and restarts") {
+		t.Errorf("up announces a restart:\n%s", out)
+	}
+}
