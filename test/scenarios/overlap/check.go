@@ -19,6 +19,7 @@ func (r *run) check() {
 		r.pollUntil(r.quiet)
 	}
 	r.pollUntil(r.clones.verified)
+	r.pollUntil(r.usageMatches)
 	r.log.count("quiet points")
 }
 

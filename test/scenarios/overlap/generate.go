@@ -16,7 +16,7 @@ var deck = slices.Concat(
 	slices.Repeat([]verb{change}, 22),
 	slices.Repeat([]verb{deletePod}, 18),
 	slices.Repeat([]verb{addVolume}, 12),
-	slices.Repeat([]verb{crash, stop}, 6),
+	slices.Repeat([]verb{crash, stop, resize}, 6),
 	slices.Repeat([]verb{backup, cancel, deleteProvider}, 2),
 	[]verb{restore, clone},
 )

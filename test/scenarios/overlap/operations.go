@@ -20,7 +20,7 @@ func (r *run) execute(step Step) bool {
 		for range recordsPerWrite {
 			r.poll()
 		}
-	case change, crash, stop, start, addVolume, removeVolume:
+	case change, crash, stop, start, addVolume, removeVolume, resize:
 		r.changeClaim(step)
 	case backup:
 		r.transfers.backUp()

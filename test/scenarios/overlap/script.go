@@ -20,6 +20,7 @@ const (
 	start        verb = "start"
 	addVolume    verb = "add-volume"
 	removeVolume verb = "remove-volume"
+	resize       verb = "resize"
 
 	backup verb = "backup"
 	// restore and clone use one of the good backups. If there is none, they wait for the running backups.
@@ -49,6 +50,7 @@ var arguments = map[verb][]string{
 	start:          {""},
 	addVolume:      {"a", "b"},
 	removeVolume:   {"a", "b"},
+	resize:         {"small", "large"},
 	backup:         {""},
 	restore:        {"newest", "oldest"},
 	clone:          {"newest", "oldest"},

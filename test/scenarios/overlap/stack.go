@@ -24,7 +24,12 @@ type stack struct {
 	crashing recorder.Role
 	// volumes lists the application's optional volumes in alphabetical order.
 	volumes []string
+	// small selects smallSize instead of the size in the template.
+	small bool
 }
+
+// smallSize still fits the services' limits. Without a stop, a rollback must nevertheless keep the size that it returns to.
+var smallSize = steading.MustResources("3500m", "2560Mi", "15Gi")
 
 // edit applies a step that changes the claim.
 func (s *stack) edit(step Step) {
@@ -39,6 +44,8 @@ func (s *stack) edit(step Step) {
 		s.volumes = slices.Compact(s.volumes)
 	case step.verb == removeVolume:
 		s.volumes = slices.DeleteFunc(s.volumes, func(name string) bool { return name == step.argument })
+	case step.verb == resize:
+		s.small = step.argument == "small"
 	case step.verb == crash:
 		s.version++
 		s.crashing = recorder.Role(step.argument)
@@ -57,6 +64,9 @@ func (s *stack) spec(image string) (steading.EnvironmentSpec, error) {
 	spec := steading.EnvironmentSpec{State: s.state}
 	if err := yaml.UnmarshalStrict([]byte(os.Expand(stackTemplate, func(name string) string { return variables[name] })), &spec); err != nil {
 		return spec, err
+	}
+	if s.small {
+		spec.Size = smallSize.DeepCopy()
 	}
 	app := &spec.Services[0]
 	for _, name := range s.volumes {
