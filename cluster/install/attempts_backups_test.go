@@ -53,6 +53,7 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"a ConfigMap elsewhere": {reason: "No claim names it.", as: asPackage, do: create(configMap("kube-system")), want: orders},
 			"a Secret of operators": {reason: "It only reads them.", as: own, do: create(secret("steading-system", "Opaque")), want: orders},
 			"deleting a Secret":     {reason: "What exists stays.", as: asPackage, do: remove("Secret.v1 tenant-acme/db-values"), want: orders},
+			"a compose Secret":      {reason: "Its environment is gone.", as: asPackage, do: remove("Secret.v1 tenant-acme/closed.compose")},
 			"a binding elsewhere":   {reason: "It has no way into environments.", as: own, do: create(binding("acme-dev", role, "provider-backup")), want: binds},
 			"a binding of another":  {reason: "It gives nothing away.", as: own, do: create(binding("tenant-acme", role, "default")), want: binds},
 			"another role":          {reason: "It needs one.", as: asPackage, do: create(binding("tenant-acme", "view", "provider-backup")), want: binds},

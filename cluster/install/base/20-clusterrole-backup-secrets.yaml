@@ -10,3 +10,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps, secrets]
   verbs: [create, get, list]
+# The Secrets that kubectl steading up wrote for deleted environments. refuse-provider-backup-elsewhere protects all other Secrets.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [delete]

@@ -17,7 +17,7 @@ rules:
   resources: [tenantexports]
   verbs: [create, delete]
 - apiGroups: [backup.steading.dev]
-  resources: [bundlerequests]
+  resources: [bundlerequests, tenantrestores]
   verbs: [delete]
 - apiGroups: [steading.dev]
   resources: [environments, tenants]
@@ -116,6 +116,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [list]
+# Recovery kits, and the records of deleted environments.
 - apiGroups: [runtime.steading.dev]
   resources: [usagedays, usageevents]
   verbs: [list]

@@ -1,5 +1,6 @@
-# Limits provider-backup's writes to its lease, the mover's instructions for Tasks and, in tenants' namespaces, its own bindings and new
-# Secrets and ConfigMaps. Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
+# Limits provider-backup's writes to its lease, the mover's instructions for Tasks and, in tenants' namespaces, its own bindings, new
+# Secrets and ConfigMaps, and the deletion of compose Secrets. Crossplane's RBAC manager lets every package
+# write Secrets, ConfigMaps and leases everywhere.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -46,8 +47,10 @@ spec:
       !(variables.what in ['configmaps', 'secrets'])
       || (request.namespace == 'steading-system' && variables.secretType in ['steading.dev/task-order', 'steading.dev/chart-secrets'])
       || (variables.claims && request.operation == 'CREATE' && variables.secretType != 'kubernetes.io/service-account-token')
+      || (variables.claims && request.operation == 'DELETE' && variables.what == 'secrets'
+      && has(variables.it.metadata.labels) && 'steading.dev/compose-of' in variables.it.metadata.labels)
     reason: Forbidden
-    message: provider-backup may write only the Secrets of Tasks in steading-system, and create only Secrets and ConfigMaps in tenant namespaces; it may not create ServiceAccount tokens
+    message: provider-backup may write only the Secrets of Tasks in steading-system, and in tenant namespaces only create Secrets and ConfigMaps, and delete compose Secrets; it may not create ServiceAccount tokens
   - expression: >-
       variables.what != 'rolebindings' || (variables.claims && request.name.startsWith('steading-backup-')
       && variables.it.roleRef.kind == 'ClusterRole' && variables.it.roleRef.name == 'steading:backup-secrets'

@@ -437,6 +437,10 @@ apiVersion: v1
 kind: Secret
 metadata: {name: db-values, namespace: tenant-acme}
 ---
+apiVersion: v1
+kind: Secret
+metadata: {name: closed.compose, namespace: tenant-acme, labels: {steading.dev/compose-of: closed}}
+---
 apiVersion: forgejo.steading.dev/v1alpha1
 kind: Runner
 metadata: {name: acme-linux, namespace: steading-system, finalizers: [finalizer.managedresource.crossplane.io]}

@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,8 +38,8 @@ type Catalogs struct {
 	// connections holds the bucket connections by view.
 	connections map[view][]connection
 
-	// rights grants the provider temporary permission to read the Secret with an owner's private key. The mutex named reading is held while
-	// the permission is granted.
+	// rights grants the provider temporary permission to access a tenant's Secrets. The mutex named reading is held while the permission is
+	// granted.
 	rights  tenantrefs.Permissions
 	reading sync.Mutex
 }
@@ -65,6 +66,8 @@ type Catalog struct {
 
 	client   client.Reader
 	catalogs *Catalogs
+	// claimUID is the UID of the Tenant. Tenant.UID is the UID of its composite.
+	claimUID types.UID
 	// adopted lists the UIDs of other tenants whose bundles the operator has allowed this tenant to use.
 	adopted string
 	// earlier holds the destinations of Buckets[1:].
@@ -126,7 +129,7 @@ func (cs *Catalogs) open(ctx context.Context, v view) (*Catalog, error) {
 	}
 	c := &Catalog{
 		Config: config.Spec, Tenant: home.Spec.ForProvider.Identity, Settings: ptr.Deref(claim.Spec.Backup, steading.TenantBackup{}),
-		client: cs.Client, catalogs: cs, adopted: claim.Annotations[names.AnnotationAdoptFrom], earlier: destinations[1:],
+		client: cs.Client, catalogs: cs, claimUID: claim.UID, adopted: claim.Annotations[names.AnnotationAdoptFrom], earlier: destinations[1:],
 	}
 	c.Config.Destination = destinations[0]
 	c.TenantSpec = claim.Spec

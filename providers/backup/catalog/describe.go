@@ -52,6 +52,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 		e.ExpiresAt = new(metav1.NewTime(at))
 	}
 	e.SafetyOf = m.Annotations[bundle.SafetyAnnotation]
+	e.Obsolescence = obsolescenceOf(m)
 	if m.Private {
 		e.Encryption = &v1alpha1.Encryption{Recipients: m.Recipients, LockedIdentity: m.LockedIdentity}
 	}

@@ -54,18 +54,22 @@ func (c *Catalog) unlock(ctx context.Context, b *bundle.Bundle) (*bundle.Bundle,
 	return b.With(identities), nil
 }
 
-// readSecret reads a Secret of a tenant's namespace. The provider has access only during the call.
+// readSecret reads a Secret of a tenant's namespace.
 func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, name string) (*corev1.Secret, error) {
+	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
+	return secret, cs.withSecrets(ctx, tenant, "owner.key", func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
+}
+
+// withSecrets gives the provider access to the Secrets of a tenant's namespace while use runs. purpose is part of the RoleBinding's name.
+// It must contain a dot, so that it cannot collide with the name of an environment.
+func (cs *Catalogs) withSecrets(ctx context.Context, tenant runtimev1.Identity, purpose string, use func() error) error {
 	cs.reading.Lock()
 	defer cs.reading.Unlock()
-	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
-	// The binding for "owner.key" cannot collide with an environment's binding, because environment names contain no dot.
-	right := tenantrefs.Binding(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
+	right := tenantrefs.Binding(names.ProviderBackup, names.TenantNamespace(tenant.Tenant), names.BackupSecrets(purpose), names.BackupSecretsRole, tenant)
 	err := cs.rights.Grant(ctx, right, tenant, framework.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {
 		// Retry on Forbidden: the API server may have seen the deletion of the previous call's binding, but not yet the new binding.
-		timeout := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
-		err = retry.OnError(timeout, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
+		err = retry.OnError(wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}, kerrors.IsForbidden, use)
 	}
-	return secret, cmp.Or(err, cs.rights.Revoke(ctx, right))
+	return cmp.Or(err, cs.rights.Revoke(ctx, right))
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -31,27 +32,33 @@ import (
 // syncInterval is the time between two listings of a tenant's folder.
 const syncInterval = time.Hour
 
-// Setup adds the controller that creates missing TenantExports for bundles, and cleans up after failed exports.
+// Setup adds the controller that creates missing TenantExports for bundles, deletes expired backups, and cleans up after failed exports.
 func (cs *Catalogs) Setup(mgr manager.Manager, o framework.Options) error {
-	uncached := mgr.GetAPIReader()
-	cs.rights = tenantrefs.Permissions{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
 	everyHome := framework.Matching(cs.Client, func(*runtimev1.Home, client.Object) bool { return true })
 	byName := func(_ context.Context, obj client.Object) []reconcile.Request {
 		return framework.Requests(obj.GetName())
 	}
-	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: syncer{cs, o}, Watches: []source.Source{
+	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: cs.Reconciler(mgr.GetAPIReader(), o), Watches: []source.Source{
 		framework.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, everyHome, predicate.GenerationChangedPredicate{}),
 		framework.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
-		framework.Watch(mgr, &steading.Tenant{}, byName, predicate.AnnotationChangedPredicate{}),
+		framework.Watch(mgr, &steading.Tenant{}, byName, predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, predicate.GenerationChangedPredicate{})),
+		framework.Watch(mgr, &steading.Environment{}, ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *steading.Environment) bool {
+			return now.Status.Phase == steading.EnvironmentExpired
+		}))),
+		framework.Watch(mgr, &runtimev1.Release{}, framework.ToTenant, framework.Changed(func(before, now *runtimev1.Release) bool {
+			return (before.Status.AtProvider.UnfinishedRestore == nil) != (now.Status.AtProvider.UnfinishedRestore == nil)
+		})),
 		framework.Watch(mgr, &v1alpha1.TenantExport{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantExport) bool {
-			return len(expiries(before)) == 0 && len(expiries(now)) > 0
+			adopted := now.Spec.Trigger == v1alpha1.TriggerFound && !isUnrequested(before) && isUnrequested(now)
+			failed := before.Status.Phase != v1alpha1.Failed && now.Status.Phase == v1alpha1.Failed
+			return adopted || failed || len(expiries(before)) == 0 && len(expiries(now)) > 0
 		})),
 		framework.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantRestore) bool {
-			return now.Status.Phase.Final() && !before.Status.Phase.Final() && now.Status.SafetyExport != ""
+			return now.Status.Phase.Final() && !before.Status.Phase.Final()
 		})),
 		framework.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, framework.Gone()), // A cancelled restore leaves its safety copy.
 		framework.Watch(mgr, &v1alpha1.Origin{}, framework.ToTenant, framework.Changed(func(before, now *v1alpha1.Origin) bool {
-			return now.Status.SafetyExport != before.Status.SafetyExport
+			return now.Status.SafetyExport != before.Status.SafetyExport || now.Status.AtProvider.Bundle != before.Status.AtProvider.Bundle
 		})),
 	}}.Setup(mgr, o)
 }
@@ -62,13 +69,21 @@ func ToTenant(_ context.Context, obj client.Object) []reconcile.Request {
 	return framework.Requests(tenant)
 }
 
+// Reconciler returns the reconciler of the controller. Its requests name tenants.
+func (cs *Catalogs) Reconciler(uncached client.Reader, o framework.Options) reconcile.Reconciler {
+	cs.rights = tenantrefs.Permissions{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
+	return &syncer{Catalogs: cs, o: o}
+}
+
 type syncer struct {
 	*Catalogs
 	o framework.Options
+	// secretsSwept maps each tenant to the time of the last sweep of its compose Secrets.
+	secretsSwept sync.Map
 }
 
 // Reconcile compares one tenant's folder with its TenantExports.
-func (s syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+func (s *syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Minute)
 	defer cancel()
 	home := &runtimev1.Home{}
@@ -83,12 +98,12 @@ func (s syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile
 	synced := s.sync(ctx, c)
 	again, err := s.expire(ctx, c)
 	if err := errors.Join(synced, err, c.SweepDownloads(ctx)); err != nil {
-		return reconcile.Result{}, err
+		return errors.SilentlyRequeueOnConflict(reconcile.Result{}, err)
 	}
 	return reconcile.Result{RequeueAfter: again}, nil
 }
 
-func (s syncer) sync(ctx context.Context, c *Catalog) error {
+func (s *syncer) sync(ctx context.Context, c *Catalog) error {
 	// List the bucket before the TenantExports. An export records its bundle's name before it writes any file, so a new bundle is never
 	// mistaken for one without an export.
 	entries, err := bundle.List(ctx, c.Buckets, c.Tenant.Tenant)
@@ -118,7 +133,7 @@ func (s syncer) sync(ctx context.Context, c *Catalog) error {
 }
 
 // adopt creates a TenantExport for a bundle of the tenant.
-func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
+func (s *syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	b, err := c.Bundle(ctx, id)
 	if reason := bundle.ReasonOf(err); reason != "" {
 		s.o.Log.Debug("Skipping a bundle in the bucket", "bundle", id, "reason", reason)

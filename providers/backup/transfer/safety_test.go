@@ -74,3 +74,20 @@ func TestALostVolumeIsRestoredInPlace(t *testing.T) {
 		t.Errorf("the safety copy %q is %+v, and the home has the mark %q", done.SafetyExport, done.Safety, w.runtime.mark)
 	}
 }
+
+func TestOnlyScheduledBackupsAndSafetyCopiesRecordThePeriod(t *testing.T) {
+	w := newWorld(t, &lostwrites.Line{})
+	change(w, &steading.Tenant{ObjectMeta: inSystem("acme")}, func(x *steading.Tenant) { x.Spec.Backup = &steading.TenantBackup{KeepObsolete: "30d"} })
+	if o := w.export("first").Obsolescence; o != nil {
+		t.Errorf("a requested backup has %+v", o)
+	}
+	nightly := &v1alpha1.TenantExport{ObjectMeta: inTenant("nightly"), Spec: v1alpha1.TenantExportSpec{Trigger: v1alpha1.TriggerSchedule}}
+	w.must(w.api.Create(t.Context(), nightly))
+	w.finish(nightly, &nightly.Status.Phase)
+	want := v1alpha1.Obsolescence{TenantUID: "tenant", CompositeUID: "composite", MinPeriod: "30d", Period: "30d"}
+	for _, e := range []v1alpha1.EnvironmentExport{nightly.Status.Environments[0], *w.restore("undo", "first").Safety} {
+		if e.Obsolescence == nil || *e.Obsolescence != want || !e.End().IsZero() {
+			t.Errorf("%s has %+v and ends at %s, want %+v and no end", e.Bundle, e.Obsolescence, e.End(), want)
+		}
+	}
+}

@@ -60,6 +60,7 @@ func (w Writer) manifest() bundle.Manifest {
 		ID: e.Bundle, Tenant: w.Tenant(), TenantUID: string(w.Catalog.Tenant.UID), Environment: e.Name, EnvironmentUID: string(e.UID),
 		Export: export, Scheduled: e.Scheduled, CreatedAt: e.StartedAt.UTC(), Recipients: w.Catalog.Recipients(),
 	}}
+	w.Catalog.MarkUnrequested(&m, w.Runtime.Spec.ForProvider.Identity.UID)
 	m.URL = w.Inventory().URL
 	m.ExternalBuckets = decide.ExternalBuckets(w.Inventory())
 	if own := w.Catalog.OwnKeys(); own != nil {

@@ -30,6 +30,10 @@
     tests: test/scenarios/backups
     verbs:
     - list
+  - reason: only a Tenant with spec.backup.keepObsolete needs it
+    tests: providers/backup/lifetime
+    verbs:
+    - delete
   resource: secrets
   role: ClusterRole steading:backup-secrets
 - account: provider-backup
@@ -205,6 +209,10 @@
     verbs:
     - list
     - watch
+  - reason: only a Tenant with spec.backup.keepObsolete needs it
+    tests: providers/backup/lifetime
+    verbs:
+    - delete
   resource: tenantrestores
   role: ClusterRole steading:provider-backup
 - account: provider-backup

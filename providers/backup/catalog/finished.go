@@ -1,0 +1,80 @@
+package catalog
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+)
+
+// deleteFinished deletes the TenantRestores and the failed TenantExports that finished a period ago. None of them has a bundle. It returns
+// the delay until the next check.
+func (s *syncer) deleteFinished(ctx context.Context, t *tenantState, period time.Duration) (again time.Duration, err error) {
+	again = syncInterval
+	remove := func(obj client.Object, finished time.Time) {
+		switch left := finished.Add(period).Sub(t.now); {
+		case isDeclared(obj):
+		case left > 0:
+			again = min(again, left)
+		default:
+			err = errors.Join(err, ensure.Delete(ctx, s.Client, obj))
+		}
+	}
+	for _, r := range t.restores {
+		unresolved := t.isPartiallyRestored(r.Spec.Environment) ||
+			slices.ContainsFunc(r.Status.Environments, func(e v1alpha1.EnvironmentRestore) bool { return t.isPartiallyRestored(e.Name) })
+		if r.Status.Phase.Final() && !unresolved {
+			remove(&r, cmp.Or(r.Status.CompletedAt, &r.CreationTimestamp).Time)
+		}
+	}
+	for _, export := range t.exports {
+		hasBundle := slices.ContainsFunc(export.Status.Environments, func(e v1alpha1.EnvironmentExport) bool { return e.Sealed() })
+		if export.Status.Phase == v1alpha1.Failed && !hasBundle && !t.isLastScheduled(&export) {
+			remove(&export, finishedAt(&export))
+		}
+	}
+	return again, err
+}
+
+// finishedAt returns when the last environment of an export finished.
+func finishedAt(export *v1alpha1.TenantExport) time.Time {
+	last := export.CreationTimestamp.Time
+	for _, e := range export.Status.Environments {
+		if e.CompletedAt != nil && e.CompletedAt.After(last) {
+			last = e.CompletedAt.Time
+		}
+	}
+	return last
+}
+
+// isLastScheduled reports whether an export is the newest scheduled export of an existing environment. The schedule derives the next
+// backup and the condition BackedUp from that export.
+func (t *tenantState) isLastScheduled(export *v1alpha1.TenantExport) bool {
+	if export.Spec.Trigger != v1alpha1.TriggerSchedule || len(export.Spec.Environments) != 1 || t.existing(export.Spec.Environments[0]) == nil {
+		return false
+	}
+	return !slices.ContainsFunc(t.exports, func(other v1alpha1.TenantExport) bool {
+		return other.Spec.Trigger == v1alpha1.TriggerSchedule && slices.Equal(other.Spec.Environments, export.Spec.Environments) &&
+			export.CreationTimestamp.Before(&other.CreationTimestamp)
+	})
+}
+
+// toolMark matches the labels and annotations that Argo CD, Flux, Helm and kubectl apply add to an object.
+var toolMark = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh)/`)
+
+// isDeclared reports whether an object was applied from a manifest, or has an owner. Such an object would be created again after its
+// deletion, and a TenantRestore would then replace the environment's data a second time.
+func isDeclared(obj client.Object) bool {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(obj.GetLabels())), maps.Keys(obj.GetAnnotations()))
+	return len(obj.GetOwnerReferences()) > 0 || slices.ContainsFunc(keys, toolMark.MatchString) ||
+		slices.ContainsFunc(obj.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool { return f.Operation == metav1.ManagedFieldsOperationApply })
+}
