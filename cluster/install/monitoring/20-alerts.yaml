@@ -125,7 +125,7 @@ spec:
       annotations:
         summary: "A backup has shrunk to half of its previous size, so data may be lost."
         description: >-
-          Backups of the affected environment of tenant {{ $labels.tenant }} do not expire until a newer TenantExport has the annotation steading.dev/size-accepted=true.
+          The earlier backups of the affected environment of tenant {{ $labels.tenant }} do not expire. The Tenant's condition BackedUp names the TenantExport to annotate with steading.dev/size-accepted=true.
     - alert: SteadingRehearsalFailed
       expr: >-
         max by (tenant) (steading_backup_rehearsal_failed) > 0

@@ -16,9 +16,9 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
 )
 
-// Exports corrects the status of a tenant's exports, both in the given slice and in the API server. If no environments are given, it
-// checks every environment. The bucket is listed after the exports were read, so a newly sealed bundle is never mistaken for a lost one.
-func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all []v1alpha1.TenantExport, environments ...string) error {
+// Exports corrects the status of a tenant's exports, both in the given slice and in the API server. If no bundle IDs are given, it
+// checks every bundle. The bucket is listed after the exports were read, so a newly sealed bundle is never mistaken for a lost one.
+func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all []v1alpha1.TenantExport, bundles ...string) error {
 	files, err := bundle.ListFiles(ctx, c.Buckets, c.Tenant.Tenant)
 	if err != nil {
 		return err
@@ -30,7 +30,7 @@ func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all
 		}
 		before := x.Status.DeepCopy()
 		for j := range x.Status.Environments {
-			if e := &x.Status.Environments[j]; e.Sealed() && (len(environments) == 0 || slices.Contains(environments, e.Name)) {
+			if e := &x.Status.Environments[j]; e.Sealed() && (len(bundles) == 0 || slices.Contains(bundles, e.Bundle)) {
 				err = errors.Join(err, updateStatus(ctx, c, files, e))
 			}
 		}

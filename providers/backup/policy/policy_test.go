@@ -14,13 +14,13 @@ func at(text string) time.Time {
 
 // nights creates one backup of each size, a day apart from 1 January 2025, and applies retention after each. A negative size sets
 // SizeAccepted.
-func nights(k Keep, sizes ...int64) (kept string, shrunk bool) {
+func nights(k Keep, sizes ...int64) (kept, shrunk string) {
 	var all []Backup
 	for i, size := range sizes {
 		t := at("2025-01-01 03:00").AddDate(0, 0, i)
 		all = append(all, Backup{ID: t.Format("06-01-02"), Time: t, Size: max(size, -size), Scheduled: true, Verified: true, SizeAccepted: size < 0})
 		d := k.Decide(all, nil)
-		all, shrunk = slices.DeleteFunc(all, func(b Backup) bool { return slices.Contains(d.Expired, b.ID) }), d.Shrunk
+		all, shrunk = slices.DeleteFunc(all, func(b Backup) bool { return slices.Contains(d.Expired, b.ID) }), strings.TrimPrefix(d.Shrunk, "25-01-")
 	}
 	var days []string
 	for _, b := range all {
@@ -34,22 +34,34 @@ func TestRetention(t *testing.T) {
 		keep   Keep
 		sizes  []int64
 		want   string
-		shrunk bool
+		shrunk string
 	}{
-		"no tiers":        {Keep{}, []int64{9, 9, 9}, "01 02 03", false},
-		"last":            {Keep{Last: 2}, []int64{9, 9, 9}, "02 03", false},
-		"never none":      {Keep{Last: -1}, []int64{9, 9}, "02", false},
-		"tiers":           {Keep{Daily: 2, Weekly: 3, Monthly: 2, Yearly: 2}, slices.Repeat([]int64{9}, 450), "25-12-31 26-02-28 26-03-15 26-03-22 26-03-25 26-03-26", false},
-		"halved for good": {Keep{Last: 1}, []int64{10, 5, 5, 5}, "01 02 03 04", true},
-		"not quite half":  {Keep{Last: 1}, []int64{10, 6}, "02", false},
-		"recovered":       {Keep{Last: 1}, []int64{10, 1, 9}, "03", false},
-		"accepted":        {Keep{Last: 1}, []int64{10, -1, 1}, "03", false},
-		"stays accepted":  {Keep{Weekly: 2}, []int64{9, 9, 9, 9, 9, -1, 1, 1}, "05 06 08", false},
-		"halved again":    {Keep{Last: 1}, []int64{10, -4, 1}, "02 03", true},
+		"no tiers":        {Keep{}, []int64{9, 9, 9}, "01 02 03", ""},
+		"last":            {Keep{Last: 2}, []int64{9, 9, 9}, "02 03", ""},
+		"never none":      {Keep{Last: -1}, []int64{9, 9}, "02", ""},
+		"tiers":           {Keep{Daily: 2, Weekly: 3, Monthly: 2, Yearly: 2}, slices.Repeat([]int64{9}, 450), "25-12-31 26-02-28 26-03-15 26-03-22 26-03-25 26-03-26", ""},
+		"halved for good": {Keep{Last: 1}, []int64{10, 5, 5, 5}, "01 02 04", "02"},
+		"halved twice":    {Keep{Last: 1}, []int64{10, 4, 4, 1, 1, 1}, "01 02 03 04 06", "04"},
+		"not quite half":  {Keep{Last: 1}, []int64{10, 6}, "02", ""},
+		"recovered":       {Keep{Last: 1}, []int64{10, 1, 9}, "03", ""},
+		"accepted":        {Keep{Last: 1}, []int64{10, -1, 1}, "03", ""},
+		"stays accepted":  {Keep{Weekly: 2}, []int64{9, 9, 9, 9, 9, -1, 1, 1}, "05 06 08", ""},
+		"halved again":    {Keep{Last: 1}, []int64{10, -4, 1}, "02 03", "03"},
 	} {
 		if got, shrunk := nights(tc.keep, tc.sizes...); got != tc.want || shrunk != tc.shrunk {
-			t.Errorf("%s: kept %s, shrunk %t", name, got, shrunk)
+			t.Errorf("%s: kept %s, shrunk %q", name, got, shrunk)
 		}
+	}
+}
+
+func TestAnUpgradeDeletesNoBackupThatADropInSizeHasRetained(t *testing.T) {
+	var all []Backup
+	for i, size := range []int64{10, 1, 1, 1, 1, 1} {
+		taken := at("2025-01-01 03:00").AddDate(0, 0, i)
+		all = append(all, Backup{ID: taken.Format("02"), Time: taken, Size: size, Scheduled: true, Verified: true, Legacy: i < 4})
+	}
+	if d := (Keep{Last: 1}).Decide(all, nil); !slices.Equal(d.Expired, []string{"05"}) || d.Shrunk != "02" {
+		t.Errorf("the decision is %+v, want only the new release's older backup to expire", d)
 	}
 }
 

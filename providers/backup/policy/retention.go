@@ -22,23 +22,30 @@ type Backup struct {
 	Scheduled, Verified bool
 	// SizeAccepted is true if a user has confirmed that this backup may be smaller than earlier ones.
 	SizeAccepted bool
+	// Legacy is true for a backup of a release before v0.9.0. Those releases deleted nothing after a drop in size, and an upgrade must not
+	// delete what they retained.
+	Legacy bool
 }
 
 // A Decision lists the backups to delete.
 type Decision struct {
 	// Expired holds backup IDs, oldest first. It never includes the newest backup that counts toward retention.
 	Expired []string
-	// Shrunk is true if the size has halved from one backup to the next, and has not recovered. Data may have been lost, so nothing
-	// expires.
-	Shrunk bool
+	// Shrunk is the ID of the first backup after the size has halved, if the size has not recovered since. Data may have been lost, so
+	// only the backups after that one expire.
+	Shrunk string
 }
 
 // Decide applies the policy to the backups of one environment. Days begin at midnight in loc, or in UTC if loc is nil.
 func (k Keep) Decide(backups []Backup, loc *time.Location) Decision {
 	good := slices.DeleteFunc(slices.Clone(backups), func(b Backup) bool { return !b.Scheduled || !b.Verified })
 	slices.SortFunc(good, func(a, b Backup) int { return cmp.Or(b.Time.Compare(a.Time), cmp.Compare(b.ID, a.ID)) })
-	d := Decision{Shrunk: shrunk(good)}
-	if d.Shrunk || k == (Keep{}) {
+	var d Decision
+	if i := firstShrunk(good); i >= 0 {
+		d.Shrunk = good[i].ID
+		good = slices.DeleteFunc(good[:i], func(b Backup) bool { return b.Legacy })
+	}
+	if k == (Keep{}) {
 		return d
 	}
 	kept := map[int]bool{}
@@ -73,18 +80,18 @@ func (k Keep) tiers() []tier {
 	}
 }
 
-// shrunk reports whether the size has halved and not recovered. It checks more than the last two backups, because otherwise a second empty
-// backup would let the full ones expire.
-func shrunk(newestFirst []Backup) bool {
+// firstShrunk returns the index of the first backup after the size has halved, or -1 if the size has not halved or has recovered. It checks
+// more than the last two backups, because otherwise a second empty backup would let the full ones expire.
+func firstShrunk(newestFirst []Backup) int {
 	var largestSince int64
-	for _, b := range newestFirst {
-		if b.ID != newestFirst[0].ID && b.Size > 0 && largestSince <= b.Size/2 {
-			return true
+	for i, b := range newestFirst {
+		if i > 0 && b.Size > 0 && largestSince <= b.Size/2 {
+			return i - 1
 		}
 		if b.SizeAccepted {
 			break
 		}
 		largestSince = max(largestSince, b.Size)
 	}
-	return false
+	return -1
 }

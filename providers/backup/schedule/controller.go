@@ -34,9 +34,7 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs,
 		Claim: func(mg *v1alpha1.BackupSchedule) framework.Claim {
 			return framework.TenantClaim(mg.Spec.ForProvider.Claim)
 		},
-		Connect: func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
-			return &external{o: o, client: mgr.GetClient(), catalogs: catalogs, store: store}, nil
-		},
+		Connect: Connector(mgr.GetClient(), o, catalogs, store),
 		Watches: []source.Source{
 			&store.Changes,
 			framework.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *v1alpha1.TenantExport) bool {
@@ -50,6 +48,13 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs,
 	}.Setup(mgr, o)
 }
 
+// Connector returns the function that creates the external client for a BackupSchedule.
+func Connector(c client.Client, o framework.Options, catalogs *catalog.Catalogs, store *storespace.Monitor) func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
+	return func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
+		return &external{o: o, client: c, catalogs: catalogs, store: store}, nil
+	}
+}
+
 // external holds one tenant's exports during one reconcile.
 type external struct {
 	framework.Requeue
@@ -60,8 +65,8 @@ type external struct {
 
 	catalog *catalog.Catalog
 	exports []v1alpha1.TenantExport
-	// expiring lists the environments that have an export to be deleted by retention.
-	expiring []string
+	// deciding lists the bundles on which it depends that retention deletes an export. It is empty if retention deletes none.
+	deciding []string
 	plan     plan
 }
 
@@ -88,16 +93,11 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 	p.decide(slices.DeleteFunc(slices.Clone(claims.Items), func(c steading.Environment) bool { return mg.Status.AtProvider.IsScratch(c.Name) }), records)
 	p.rehearse(&mg.Status.AtProvider, claims.Items)
 	gone, shrunk := expired(p.settings, records)
-	for _, r := range gone {
-		e.expiring = append(e.expiring, r.Name)
-	}
-	for _, name := range shrunk {
-		p.problem(steading.ReasonBundleShrunk, "the bundles of environment %s have shrunk by half, so their expiry is suspended; if no data was lost, annotate the environment's newest TenantExport with %s=true",
-			name, names.AnnotationSizeAccepted)
-	}
+	e.deciding = decidingBundles(gone, records)
+	reported := p.reportShrunk(claims.Items, records, shrunk)
 	p.warnOfSpace(e.store.Warning(ctx, tenant))
 	p.report(mg)
-	p.measure(tenant, len(shrunk))
+	p.measure(tenant, reported)
 	for _, next := range []time.Time{p.next, p.nextRehearsal} {
 		if !next.IsZero() {
 			again = min(again, next.Sub(p.now))
@@ -159,10 +159,10 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.BackupSchedule) (err 
 // expire deletes the expired exports. It first checks the bucket and evaluates retention again, so that a TenantExport whose files are gone
 // does not cause a good backup to expire.
 func (e *external) expire(ctx context.Context) error {
-	if len(e.expiring) == 0 {
+	if len(e.deciding) == 0 {
 		return nil
 	}
-	if err := integrity.Exports(ctx, e.client, e.catalog, e.exports, e.expiring...); err != nil {
+	if err := integrity.Exports(ctx, e.client, e.catalog, e.exports, e.deciding...); err != nil {
 		return err
 	}
 	gone, _ := expired(e.plan.settings, recordsOf(e.exports))

@@ -1,7 +1,6 @@
 package schedule
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
@@ -44,10 +43,7 @@ func newWorld(t *testing.T) *world {
 	w.api = apiserver.New(t, append(backupdestination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
 	catalogs := &catalog.Catalogs{Client: w.api}
 	o := framework.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: framework.Poll{Ready: 48 * time.Hour}}
-	connect := func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
-		return &external{o: o, client: w.api, catalogs: catalogs}, nil
-	}
-	w.reconciler = framework.Managed[*v1alpha1.BackupSchedule]{Connect: connect}.Reconciler(w.api, o)
+	w.reconciler = framework.Managed[*v1alpha1.BackupSchedule]{Connect: Connector(w.api, o, catalogs, nil)}.Reconciler(w.api, o)
 	var err error
 	w.catalog, err = catalogs.Open(t.Context(), "acme")
 	w.must(err)

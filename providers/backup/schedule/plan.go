@@ -18,6 +18,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
@@ -104,7 +105,10 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 	slices.SortFunc(claims, func(a, b steading.Environment) int { return strings.Compare(a.Name, b.Name) })
 	scheduled := common != nil
 	for _, c := range claims {
-		s := cmp.Or(p.ownSchedule(c), common)
+		s := p.ownSchedule(c)
+		if s == nil && !p.skips(c) {
+			s = common
+		}
 		if meta.WasDeleted(&c) {
 			continue
 		}
@@ -115,6 +119,27 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 	if !scheduled && len(p.problems) == 0 {
 		p.problem(steading.ReasonNoSchedule, "nothing is backed up: set spec.backup.schedule on the Tenant, or on its Environments")
 	}
+}
+
+// skips reports whether the tenant's schedule does not apply to an environment, because the environment is a preview or belongs to a coding
+// agent.
+func (p *plan) skips(c steading.Environment) bool {
+	return p.settings.KeepObsolete != "" && (c.Annotations[names.AnnotationPullRequest] != "" || c.Labels[names.LabelAgent] != "")
+}
+
+// reportShrunk reports the drops in size that concern existing environments, and returns the number of those environments.
+func (p *plan) reportShrunk(claims []steading.Environment, records, shrunk []record) int {
+	reported := map[string]bool{}
+	for _, r := range shrunk {
+		uid := currentUID(records, r)
+		if reported[r.Name] || !slices.ContainsFunc(claims, func(c steading.Environment) bool { return c.UID == uid && catalog.Exists(&c) }) {
+			continue
+		}
+		reported[r.Name] = true
+		p.problem(steading.ReasonBundleShrunk, "the backups of environment %s have shrunk by half, so the earlier backups do not expire; if no data was lost, run kubectl annotate tenantexport %s -n %s %s=true",
+			r.Name, r.export.Name, r.export.Namespace, names.AnnotationSizeAccepted)
+	}
+	return len(reported)
 }
 
 func (p *plan) problem(reason xpv2.ConditionReason, format string, args ...any) {
@@ -209,10 +234,10 @@ func (r record) hasDumps() bool {
 	return !locked && slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
 }
 
-// expired returns the records that retention deletes, and the environments whose bundles have shrunk. Retention is applied separately to
+// expired returns the records that retention deletes, and the first record after each drop in size. Retention is applied separately to
 // bundles with database dumps and to bundles with only volume copies, because they differ greatly in size. It is also applied separately
 // for each kind of flaw, so that flawed bundles do not displace better ones.
-func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
+func expired(settings steading.TenantBackup, records []record) (gone, shrunk []record) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {
 		return nil, nil
@@ -231,26 +256,51 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 				gone = append(gone, r)
 			}
 		case !twice:
-			of := series{r.Name, r.flaw(), r.UID, r.hasDumps()}
+			of := series{r.Name, r.flaw(), currentUID(records, r), r.hasDumps()}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
 				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,
-				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true",
+				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true", Legacy: r.Obsolescence == nil,
 			})
 		}
 	}
 	k := settings.Keep
 	tiers := policy.Keep{Last: int(k.Last), Daily: int(k.Daily), Weekly: int(k.Weekly), Monthly: int(k.Monthly), Yearly: int(k.Yearly)}
-	for of, backups := range all {
+	for _, backups := range all {
 		d := tiers.Decide(backups, zone)
-		if d.Shrunk {
-			shrunk = append(shrunk, of.name)
+		if d.Shrunk != "" {
+			shrunk = append(shrunk, byBundle[d.Shrunk])
 		}
 		for _, id := range d.Expired {
 			gone = append(gone, byBundle[id])
 		}
 	}
-	slices.Sort(shrunk)
-	return unneeded(gone, records), slices.Compact(shrunk)
+	slices.SortFunc(shrunk, func(a, b record) int { return strings.Compare(a.export.Name, b.export.Name) })
+	return unneeded(gone, records), shrunk
+}
+
+// decidingBundles returns the bundles of the scheduled records to which the same retention applies as to one of the records in gone.
+func decidingBundles(gone, all []record) (ids []string) {
+	for _, r := range all {
+		sameRetention := func(g record) bool { return g.Name == r.Name && currentUID(all, g) == currentUID(all, r) }
+		if r.Scheduled && slices.ContainsFunc(gone, sameRetention) {
+			ids = append(ids, r.Bundle)
+		}
+	}
+	return ids
+}
+
+// currentUID returns the UID of the Environment whose retention applies to a record. That is the record's own Environment, unless the
+// environment was recreated from its backups under the same name, and has been backed up since.
+func currentUID(newestFirst []record, r record) types.UID {
+	if r.Obsolescence == nil {
+		return r.UID
+	}
+	for i := range newestFirst {
+		if other := &newestFirst[i]; other.Name == r.Name && other.Obsolescence != nil && other.Obsolescence.CompositeUID == r.Obsolescence.CompositeUID {
+			return other.UID
+		}
+	}
+	return r.UID
 }
 
 // unneeded returns those of the given records that no retained bundle refers to, or will refer to once it is complete. Incremental bundles
