@@ -11,6 +11,7 @@ var parts = []part{
 	{name: "extending", tests: []selection{{dir: "test/suites/exclusive", match: "Extending"}}},
 	{name: "prometheus", tests: []selection{{dir: "test/suites/exclusive", match: "Prometheus"}}},
 	{name: "backups", tests: []selection{{dir: "test/suites/shared", match: "Backups"}}},
+	{name: "year", tests: []selection{{dir: "providers/backup/lifetime"}}},
 	{name: "backups-kills", tests: []selection{{dir: "test/suites/exclusive", match: "Backups"}}},
 	{name: "faults-home-early", tests: []selection{{dir: "test/suites/exclusive", match: "EarlySeedsOnThePlatform"}}},
 	{name: "faults-home-late", tests: []selection{{dir: "test/suites/exclusive", match: "LateSeedsOnThePlatform"}}},

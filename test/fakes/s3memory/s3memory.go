@@ -101,8 +101,10 @@ func (b *Bucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			a = refusal(http.StatusForbidden, "QuotaExceeded")
 		case query.Has("uploads") || query.Has("uploadId"):
 			a = b.multipart(r.Method, key, query.Get("uploadId"), body)
+		case key == "":
+			a = b.list(query.Get("prefix"), query.Get("max-keys") == "1")
 		default:
-			a = b.object(r.Method, key, query.Get("prefix"), body)
+			a = b.object(r.Method, key, body)
 		}
 		return nil
 	}
@@ -131,11 +133,9 @@ func refusal(status int, code string) answer {
 	return answer{status, fmt.Appendf(nil, "<Error><Code>%s</Code></Error>", code)}
 }
 
-func (b *Bucket) object(method, key, prefix string, body []byte) answer {
+func (b *Bucket) object(method, key string, body []byte) answer {
 	content, exists := b.objects[key]
 	switch {
-	case key == "":
-		return b.list(prefix)
 	case method == http.MethodPut:
 		b.objects[key] = body
 		return answer{status: http.StatusOK}
@@ -149,10 +149,11 @@ func (b *Bucket) object(method, key, prefix string, body []byte) answer {
 	}
 }
 
-func (b *Bucket) list(prefix string) answer {
+// list returns a single page. A probe of the bucket requests only one key.
+func (b *Bucket) list(prefix string, onlyOne bool) answer {
 	var contents strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(b.objects)) {
-		if strings.HasPrefix(key, prefix) {
+		if strings.HasPrefix(key, prefix) && (!onlyOne || contents.Len() == 0) {
 			contents.WriteString("<Contents><Key>")
 			_ = xml.EscapeText(&contents, []byte(key)) // A Builder does not fail.
 			contents.WriteString("</Key></Contents>")
