@@ -388,7 +388,7 @@ func (o *Install) print(p *plan) error {
 		if o.Team.Name == "" {
 			return terminal.UsageError("--print tenant needs --tenant")
 		}
-		return terminal.Encode(o.Out, terminal.YAML, newTenant(o.Team.Name, o.Team.firstSpec(p.values, p.at)))
+		return terminal.Encode(o.Out, terminal.YAML, o.firstTenant(p.values, p.at))
 	}
 	for _, r := range p.releases[:len(p.releases)-1] {
 		if r.NeedsApply() {

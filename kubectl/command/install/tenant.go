@@ -91,13 +91,19 @@ func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
 	}
 	if v.Settings.Backup.on() || at.backups.on() || v.ObjectStore.on() {
 		spec.Backup = nightlyBackups()
-		// A Tenant that exists, or that returns to the backups of an earlier installation, must not gain a setting that deletes data.
-		if at.tenant(t.Name) == nil && at.keptVolume() == nil {
-			spec.Backup.KeepObsolete = "30d"
-		}
 	}
 	t.addTo(&spec, v)
 	return spec
+}
+
+// firstTenant returns the Tenant to create. A Tenant that exists, or that returns to the backups of an earlier installation, does not get
+// spec.backup.keepObsolete, because that field deletes data.
+func (o *Install) firstTenant(v *values, at *cluster) *tenantManifest {
+	spec := o.Team.firstSpec(v, at)
+	if spec.Backup != nil && at.tenant(o.Team.Name) == nil && at.keptVolume() == nil && o.Backups.KeysFile == "" {
+		spec.Backup.KeepObsolete = "30d"
+	}
+	return newTenant(o.Team.Name, spec)
 }
 
 func (t Team) addTo(spec *steading.TenantSpec, v *values) {
@@ -162,7 +168,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 	if o.Team.Name == "" {
 		return steps, nil
 	}
-	first := newTenant(o.Team.Name, o.Team.firstSpec(v, at))
+	first := o.firstTenant(v, at)
 	create := func(ctx context.Context) error { return createTenant(ctx, o.Caller, o.progress, first) }
 	switch has := at.tenant(o.Team.Name); {
 	case has == nil:
