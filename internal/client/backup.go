@@ -79,9 +79,7 @@ func BackupsOf(exports []backupv1.TenantExport, environment string) []Backup {
 			case e.Scheduled:
 				b.Trigger = backupv1.TriggerSchedule
 			}
-			if e.ExpiresAt != nil {
-				b.ExpiresAt = e.ExpiresAt.Time
-			}
+			b.ExpiresAt = e.End()
 			if environment == "" || e.Name == environment {
 				all = append(all, b)
 			}

@@ -1,10 +1,13 @@
 package client
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client/display"
 )
 
@@ -29,7 +32,10 @@ func (b Backup) Summary() BackupSummary {
 
 func (b Backup) notes() (all []string) {
 	if !b.Complete() {
-		return []string{b.Message}
+		if b.ExpiresAt.IsZero() || b.state() == stateLost {
+			return []string{b.Message}
+		}
+		return []string{b.Message, b.describeEnd()}
 	}
 	if person := b.person(); person != "" {
 		all = append(all, "belongs to "+person)
@@ -37,13 +43,54 @@ func (b Backup) notes() (all []string) {
 	if b.NeedsKey {
 		all = append(all, "needs your key")
 	}
-	if !b.ExpiresAt.IsZero() {
-		all = append(all, "expires "+display.Date(b.ExpiresAt))
-	}
+	all = append(all, b.describeEnd())
 	for _, o := range b.NotIncluded {
 		all = append(all, fmt.Sprintf("without %s (%s)", o.Name, o.Reason))
 	}
 	return all
+}
+
+// describeEnd returns when a backup is deleted.
+func (b Backup) describeEnd() string {
+	switch period := b.ObsoletePeriod(); {
+	case !b.ExpiresAt.IsZero():
+		return "expires " + display.Date(b.ExpiresAt)
+	case period != "" && b.Status.Scheduled:
+		return "rotates, and expires " + string(period) + " after its environment is deleted"
+	case period != "":
+		return "expires " + string(period) + " after its restore is resolved"
+	case b.Status.Scheduled:
+		return "rotates while its environment is backed up"
+	default:
+		return "does not expire"
+	}
+}
+
+// ObsoletePeriod returns how long the Tenant's spec.backup.keepObsolete retains the backup after its purpose has ended. It returns "" if
+// that field does not apply to the backup.
+func (b Backup) ObsoletePeriod() steading.Period {
+	return cmp.Or(b.Status.Obsolescence, &backupv1.Obsolescence{}).Period
+}
+
+// RestorableUntil returns until when an environment that was just deleted can be restored from one of the given backups. The time is zero
+// if one of them does not expire. It returns false if none of them can restore the environment.
+func RestorableUntil(all []Backup, e *steading.Environment, now time.Time) (until time.Time, ok bool) {
+	for _, b := range all {
+		if !b.Complete() || b.Trigger == triggerRestore || b.Status.UID != e.UID {
+			continue
+		}
+		end := b.ExpiresAt
+		if period := b.ObsoletePeriod(); end.IsZero() && period != "" { // The provider has not started the period yet.
+			end = now.Add(period.Duration())
+		}
+		if end.IsZero() {
+			return end, true
+		}
+		if end.After(until) {
+			until = end
+		}
+	}
+	return until, !until.IsZero()
 }
 
 // LastBackup returns a one-line summary of an environment's backups. It names the last good backup, and also the newest backup if that one

@@ -16,6 +16,7 @@ import (
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/client/display"
 )
 
 var dev = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "1"}}
@@ -127,5 +128,58 @@ func TestCloneKeepsItsProject(t *testing.T) {
 	}
 	if len(e.Annotations) != 2 || e.Annotations[names.AnnotationProject] != "shop" || e.Annotations[names.AnnotationSendIgnored] != "true" {
 		t.Errorf("got the annotations %v, want only those of the project", e.Annotations)
+	}
+}
+
+// backupsWithEachEnd returns one complete backup of environment dev for each way in which a backup can end.
+func backupsWithEachEnd(now time.Time) map[string]Backup {
+	all := map[string]Backup{}
+	for name, e := range map[string]backupv1.EnvironmentExport{
+		"Requested":        {},
+		"Last":             {ExpiresAt: new(metav1.NewTime(now.AddDate(0, 0, 7)))},
+		"Scheduled":        {Scheduled: true, Obsolescence: &backupv1.Obsolescence{Period: "30d"}},
+		"Obsolete":         {Scheduled: true, Obsolescence: &backupv1.Obsolescence{Period: "10d", Since: new(metav1.NewTime(now))}},
+		"FieldRemoved":     {Scheduled: true, Obsolescence: &backupv1.Obsolescence{MinPeriod: "30d"}},
+		"UnresolvedSafety": {SafetyOf: "restore", Obsolescence: &backupv1.Obsolescence{Period: "90d"}},
+	} {
+		e.Name, e.UID, e.Phase = "dev", "uid", backupv1.Complete
+		all[name] = BackupsOf([]backupv1.TenantExport{{Status: backupv1.TenantExportStatus{Environments: []backupv1.EnvironmentExport{e}}}}, "dev")[0]
+	}
+	return all
+}
+
+func TestEachBackupShowsItsEnd(t *testing.T) {
+	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
+	all := backupsWithEachEnd(now)
+	for name, want := range map[string]string{
+		"Requested":        "does not expire",
+		"Last":             "expires " + display.Date(now.AddDate(0, 0, 7)),
+		"Scheduled":        "rotates, and expires 30d after its environment is deleted",
+		"Obsolete":         "expires " + display.Date(now.AddDate(0, 0, 10)),
+		"FieldRemoved":     "rotates while its environment is backed up",
+		"UnresolvedSafety": "expires 90d after its restore is resolved",
+	} {
+		if got := all[name].Summary().Notes; len(got) != 1 || got[0] != want {
+			t.Errorf("%s: the notes are %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestDeletedEnvironmentIsRestorableUntilItsLastBackupEnds(t *testing.T) {
+	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
+	all, e := backupsWithEachEnd(now), &steading.Environment{ObjectMeta: metav1.ObjectMeta{UID: "uid"}}
+	for name, tc := range map[string]struct {
+		backups []Backup
+		until   time.Time
+		ok      bool
+	}{
+		"LastBackup":       {[]Backup{all["Last"], all["UnresolvedSafety"]}, now.AddDate(0, 0, 7), true},
+		"PeriodNotStarted": {[]Backup{all["Last"], all["Scheduled"], all["Obsolete"]}, now.AddDate(0, 0, 30), true},
+		"NoEnd":            {[]Backup{all["Last"], all["Requested"]}, time.Time{}, true},
+		"OnlyASafetyCopy":  {[]Backup{all["UnresolvedSafety"]}, time.Time{}, false},
+	} {
+		if until, ok := RestorableUntil(tc.backups, e, now); !until.Equal(tc.until) || ok != tc.ok {
+			t.Errorf("%s: got %s, %t, want %s, %t", name, until, ok, tc.until, tc.ok)
+		}
 	}
 }

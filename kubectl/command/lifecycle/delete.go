@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/display"
 	"github.com/steading-dev/steading/internal/client/gitops"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
@@ -109,11 +111,26 @@ func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environmen
 	switch {
 	case o.IsDryRun():
 	case !o.Wait && o.BacksUp(e):
+		// The period of the final backup starts later, when that backup is taken.
+		terminal.Sayf(o.Err, "The environment can be restored until at least %s.", display.Date(time.Now().Add(e.Status.KeepDeleted.Duration())))
 		terminal.Say(o.Err, "To restore the environment after deletion: "+clone)
 	default:
 		if b, err := o.Caller.NewestBackup(ctx, e.Namespace, e.Name); err == nil {
+			o.printRestorePeriod(ctx, e)
 			terminal.Sayf(o.Err, "To restore the environment from %s: %s --from %s", b, clone, b.Export)
 		}
+	}
+}
+
+// printRestorePeriod prints until when the deleted environment can be restored. It prints nothing if the backups cannot be listed.
+func (o *Delete) printRestorePeriod(ctx context.Context, e *steading.Environment) {
+	all, err := o.Caller.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+	switch until, ok := client.RestorableUntil(all, e, time.Now()); {
+	case err != nil, !ok:
+	case until.IsZero():
+		terminal.Say(o.Err, "The environment can be restored until an operator deletes its backups.")
+	default:
+		terminal.Sayf(o.Err, "The environment can be restored until %s.", display.Date(until))
 	}
 }
 
