@@ -624,8 +624,8 @@ HookFailed:
   do: Fix the hook. The next backup in which it succeeds clears this reason.
 BundleShrunk:
   conditions: [BackedUp]
-  means: An environment's backup shrank by more than half, so none of its backups expires.
-  do: If no data was lost, annotate the TenantExport with `steading.dev/size-accepted=true`.
+  means: An environment's backup shrank by more than half, so its earlier backups do not expire.
+  do: If no data was lost, annotate the TenantExport that the message names with `steading.dev/size-accepted=true`.
 UseUnknown:
   conditions: [Scheduled]
   means: Activity cannot be measured, so the idle timeout does not stop the environment. Its working hours still apply.
