@@ -83,7 +83,8 @@ func isProblem(c xpv2.Condition) bool {
 
 // withProblem appends a problem, unless the cause or an earlier problem has its message.
 func (c *Chain) withProblem(all []Problem, p Problem) []Problem {
-	if c.Cause != nil && strings.Contains(c.Cause.Message, p.Message) || slices.ContainsFunc(all, func(known Problem) bool { return strings.Contains(known.Message, p.Message) }) {
+	repeats := func(known Problem) bool { return strings.Contains(known.Message, p.Message) }
+	if c.Cause != nil && strings.Contains(c.Cause.Message, p.Message) || slices.ContainsFunc(all, repeats) {
 		return all
 	}
 	return append(all, p)
