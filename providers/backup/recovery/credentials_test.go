@@ -73,3 +73,16 @@ func TestRecoveryUsesTheBucketsCurrentCredential(t *testing.T) {
 		})
 	}
 }
+
+// After a move between buckets, the lost platform and a new installation use the same Secret name for different buckets.
+func TestAnEarlierBucketKeepsItsOwnCredential(t *testing.T) {
+	first, second := guardedBucket(t, "first"), guardedBucket(t, "second")
+	kit := &Kit{Items: parse(backupObjects("backup-keys", "destination: "+second("bucket-2")+", earlierDestinations: ["+first("bucket")+"]") +
+		credentialSecret("bucket", "first") + credentialSecret("bucket-2", "second"))}
+	c := cluster(backupObjects("backup-keys", "destination: "+second("bucket")) + credentialSecret("bucket", "second"))
+	recoverInto(t, c, kit)
+	wantAllBucketsReadable(t, c, 2)
+	if out := recoverInto(t, c, kit); !strings.Contains(out, "default: exists\n") {
+		t.Errorf("a second run reports a change of the config:\n%s", out)
+	}
+}

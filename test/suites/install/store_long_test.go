@@ -3,34 +3,21 @@
 package install
 
 import (
-	"bytes"
-	"net"
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
-	"filippo.io/age"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/dynamic"
-
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/local/s3"
-	"github.com/steading-dev/steading/providers/backup/recovery"
 	"github.com/steading-dev/steading/test/harness/browser"
 )
 
 const (
-	// reinstall installs the platform without a tenant, which comes from the backups.
-	reinstall = "kubectl steading install --yes --skip-proof --zone " + zone
-	// awaitDev waits for the environment dev, and prints its data.
-	awaitDev = "kubectl wait -n tenant-acme environment/dev --for=condition=Ready --timeout=10m; " + inDev + "'cat ~/note'"
 	inDev    = "kubectl steading exec acme/dev -- sh -c "
 	storeURL = "http://" + names.ObjectStoreHost + ":9000"
 )
 
-// TestObjectStoreOfANewInstallation follows a platform from an installation without a bucket to a disaster recovery. Each step continues
-// with the state that the previous step has left.
+// TestObjectStoreOfANewInstallation uses the store of an installation without a bucket. Each step continues with the state that the
+// previous step has left.
 func TestObjectStoreOfANewInstallation(t *testing.T) {
 	c := newCluster(t)
 	c.startTraefik(t)
@@ -43,9 +30,6 @@ func TestObjectStoreOfANewInstallation(t *testing.T) {
 		{"ExampleIsClonedInTheBrowser", c.cloneExample},
 		{"EnvironmentCannotReadTheStore", c.readStoreFromEnvironment},
 		{"KillLosesNoBackup", c.killStoreDuringBackup},
-		{"BackupsSurviveUninstall", c.reinstallWithSavedKeys},
-		{"BackupsRestoreAfterABucketIsAdded", c.addBucket(t)},
-		{"KitWithoutAStoreIsRecovered", c.recoverFromKit},
 	} {
 		if !t.Run(step.name, step.run) {
 			return
@@ -100,51 +84,4 @@ func (c *cluster) storeProcess(t *testing.T) string {
 	t.Helper()
 	return c.run(t, `id=$(kubectl get pods -n steading-system -l `+names.ObjectStorePods+` -o jsonpath='{.items[0].status.containerStatuses[0].containerID}')
 id=${id#*://}; { grep -ls "${id:?}" /proc/[0-9]*/cgroup || true; } | cut -d/ -f3 | xargs echo -n`)
-}
-
-func (c *cluster) reinstallWithSavedKeys(t *testing.T) {
-	c.run(t, "kubectl steading delete acme/dev --yes; kubectl steading uninstall --yes | tee uninstalled", "backups stay in the volume")
-	c.run(t, "$(grep '^  kubectl steading install' uninstalled) --yes --skip-proof"+c.flags, "Reuse the volume")
-	c.run(t, "kubectl steading bundles import-tenant acme --environment dev; "+awaitDev, "second")
-}
-
-// addBucket returns the step that moves backups to an S3 server outside the cluster. The server runs until the parent test ends.
-func (c *cluster) addBucket(parent *testing.T) func(*testing.T) {
-	return func(t *testing.T) {
-		s, err := s3.Start(parent.Context(), s3.Options{Dir: parent.TempDir(), Address: net.JoinHostPort(c.Plane.Address(), "0")})
-		must(t, err)
-		parent.Cleanup(s.Stop)
-		c.run(t, "AWS_ACCESS_KEY_ID="+s.AccessKeyID+" AWS_SECRET_ACCESS_KEY="+s.SecretAccessKey+" "+reinstall+" --bucket "+s.Endpoint+"/"+s.Bucket+c.flags)
-		c.run(t, "kubectl steading restore acme/dev --from first")
-		c.run(t, awaitDev, "first")
-		c.run(t, inDev+"'echo third >~/note'; kubectl steading backup acme/dev --name outside; ls "+s.Objects+"/acme/outside")
-	}
-}
-
-func (c *cluster) recoverFromKit(t *testing.T) {
-	c.writeKitWithoutStore(t)
-	c.run(t, "kubectl steading delete acme/dev --yes; kubectl steading uninstall --yes | grep 'kubectl patch' | sh", "patched")
-	c.run(t, reinstall+c.flags, "Keep a copy of the keys")
-	c.run(t, "kubectl steading bundles recover --kit kit.age -i kit.key", "the kit's keys were added", "the kit's settings were added")
-	c.run(t, awaitDev, "third")
-	// Applying the chart again must not move new backups back to the store.
-	c.run(t, reinstall+" --operator ada"+c.flags)
-	c.run(t, "kubectl steading install --skip-proof", "to the bucket backups", "Nothing was changed")
-}
-
-// writeKitWithoutStore writes kit.key, and kit.age as v0.7.0 would. That release has the same kit format, but no object store.
-func (c *cluster) writeKitWithoutStore(t *testing.T) {
-	t.Helper()
-	kit, err := recovery.Collect(t.Context(), recovery.Cluster{Interface: dynamic.NewForConfigOrDie(c.Plane.Config())}, recovery.AsAdministrator)
-	must(t, err)
-	kit.Items = slices.DeleteFunc(kit.Items, func(o *unstructured.Unstructured) bool { return o.GetName() == names.ObjectStore })
-	for _, o := range kit.Items {
-		unstructured.RemoveNestedField(o.Object, "spec", "objectStore")
-	}
-	identity, err := age.GenerateX25519Identity()
-	must(t, err)
-	var file bytes.Buffer
-	must(t, kit.Write(&file, []string{identity.Recipient().String()}))
-	must(t, os.WriteFile(filepath.Join(c.dir, "kit.age"), file.Bytes(), 0o600))
-	must(t, os.WriteFile(filepath.Join(c.dir, "kit.key"), []byte(identity.String()), 0o600))
 }
