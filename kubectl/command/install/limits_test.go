@@ -29,3 +29,10 @@ func TestPlatformWithEarlierDataGetsNoLimits(t *testing.T) {
 		})
 	}
 }
+
+func TestUpgradeKeepsTheUsageRetentionOfARecoveredPlatform(t *testing.T) {
+	for live, want := range map[string]string{"": "!keepUsageEvents", "keepUsageEvents: 400d": "keepUsageEvents: 400d"} {
+		settings := answers{"/apis/runtime.steading.dev/v1alpha1/clusterproviderconfigs": "items: [{spec: {runtimeChart: {version: 0.9.0}, " + live + "}}]"}
+		installedWithStore(t, withLimits).with(settings).want(t, withLimits+" --print values", want)
+	}
+}
