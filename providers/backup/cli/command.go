@@ -4,6 +4,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -68,7 +69,10 @@ func (c *session) command(r runner, use, short string, required int, into ...*st
 			*into[i] = arg
 		}
 		c.out = cmd.OutOrStdout()
-		return r.run(cmd.Context(), c)
+		if err := r.run(cmd.Context(), c); err != nil {
+			return errors.Join(err, c.rejected)
+		}
+		return nil
 	}}
 }
 

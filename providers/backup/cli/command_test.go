@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
+	"github.com/steading-dev/steading/local/s3"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recovery"
@@ -123,4 +124,18 @@ func TestABundleMovesToAnotherPlatform(t *testing.T) {
 	here.prints(t, "deleted", "delete", b.ID)
 	here.prints(t, "imported", "import", "own")
 	here.prints(t, "intact", "verify", b.ID)
+}
+
+func TestAKitWorksAfterItsCredentialIsRotated(t *testing.T) {
+	p := newPlatform(t)
+	rotated := must(s3.Start(t.Context(), s3.Options{Dir: t.TempDir()})) // Each server has a new secret key.
+	defer rotated.Stop()
+	p.flags = append(p.flags, "--endpoint", rotated.Endpoint)
+	t.Setenv("AWS_ACCESS_KEY_ID", rotated.AccessKeyID)
+	t.Setenv("AWS_SESSION_TOKEN", "")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "mistyped")
+	p.prints(t, p.Keys.Recipient(), "public")
+	p.fails(t, "the kit's Secret store: cannot list objects", "list")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", rotated.SecretAccessKey)
+	p.prints(t, "replaced with the credential in AWS_ACCESS_KEY_ID", "list")
 }

@@ -21,6 +21,8 @@ type session struct {
 
 	config func() (*rest.Config, error)
 	out    io.Writer
+	// rejected describes the kit's buckets that reject all credentials. A command that needs none of them still succeeds.
+	rejected error
 }
 
 func (c *session) printf(format string, args ...any) { _, _ = fmt.Fprintf(c.out, format+"\n", args...) }
@@ -64,7 +66,8 @@ func (c *session) renewedKit(ctx context.Context) (*recovery.Kit, error) {
 	if platform, err := c.cluster(); err == nil { // A kit is also usable without a kubeconfig.
 		renewal.Platform = platform
 	}
-	return kit, renewal.Run(ctx, kit)
+	c.rejected = renewal.Run(ctx, kit)
+	return kit, nil
 }
 
 // destination returns the buckets and keys of the kit, or else of the platform.

@@ -34,9 +34,9 @@ type credential struct {
 	data   any
 }
 
-// Run tries each bucket of the kit, and changes the kit in memory. It fails if a bucket rejects all credentials. It ignores other errors,
-// which the first use of the bucket reports.
-func (r Renewal) Run(ctx context.Context, k *Kit) error {
+// Run tries each bucket of the kit, and changes the kit in memory. It returns an error for each bucket that rejects all credentials. It
+// ignores other errors, which the first use of the bucket reports.
+func (r Renewal) Run(ctx context.Context, k *Kit) (rejected error) {
 	config, _ := k.Get(ctx, backupConfigKind, "", names.DefaultProviderConfig)
 	if config == nil {
 		return nil
@@ -50,21 +50,31 @@ func (r Renewal) Run(ctx context.Context, k *Kit) error {
 		if d["endpoint"] == text(config, "spec", "destination", "endpoint") {
 			endpoint = r.Endpoint
 		}
-		if err := r.renew(ctx, d, secret, func() error { return tryBucket(ctx, k, d, endpoint) }); err != nil {
-			return err
+		try := func() error { return tryBucket(ctx, k, d, endpoint) }
+		switch err := try(); {
+		case bucket.Code(err) == "NoSuchBucket":
+			r.dropIfEarlier(config, locationOf(d))
+		case errors.Is(err, bucket.ErrServer):
+			rejected = errors.Join(rejected, r.renew(ctx, d, secret, err, try))
 		}
 	}
-	return nil
+	return rejected
 }
 
-// renew writes each candidate into the kit's Secret, until try succeeds.
-func (r Renewal) renew(ctx context.Context, destination map[string]any, secret *unstructured.Unstructured, try func() error) error {
-	err := try()
-	if !errors.Is(err, bucket.ErrServer) {
-		return nil //nolint:nilerr // Another credential cannot help.
+// dropIfEarlier removes a deleted bucket from the kit's earlier destinations, because it would make every restore fail.
+func (r Renewal) dropIfEarlier(config *unstructured.Unstructured, deleted location) {
+	spec, _ := config.Object["spec"].(map[string]any)
+	earlier, _ := spec["earlierDestinations"].([]any)
+	if i := slices.IndexFunc(earlier, func(d any) bool { return locationOf(d) == deleted }); i >= 0 {
+		spec["earlierDestinations"] = slices.Delete(earlier, i, i+1)
+		r.Say("bucket " + deleted.bucket + ", an earlier destination, no longer exists, so its backups are lost")
 	}
+}
+
+// renew writes each candidate into the kit's Secret, until try succeeds. rejection is the error for the kit's own credential.
+func (r Renewal) renew(ctx context.Context, destination map[string]any, secret *unstructured.Unstructured, rejection error, try func() error) error {
 	name := locationOf(destination).bucket
-	failures := []string{fmt.Sprintf("the kit's Secret %s: %v", secret.GetName(), err)}
+	failures := []string{fmt.Sprintf("the kit's Secret %s: %v", secret.GetName(), rejection)}
 	tried := []any{secret.Object["data"]}
 	for _, c := range append(r.platformCredentials(ctx, destination), environmentCredentials()...) {
 		if slices.ContainsFunc(tried, func(data any) bool { return reflect.DeepEqual(data, c.data) }) {

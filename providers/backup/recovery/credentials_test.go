@@ -86,3 +86,20 @@ func TestAnEarlierBucketKeepsItsOwnCredential(t *testing.T) {
 		t.Errorf("a second run reports a change of the config:\n%s", out)
 	}
 }
+
+func TestADeletedEarlierBucketDoesNotBlockTheRecovery(t *testing.T) {
+	deleted := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusNotFound)
+		_, _ = io.WriteString(w, "<Error><Code>NoSuchBucket</Code></Error>")
+	}))
+	defer deleted.Close()
+	earlier := fmt.Sprintf("earlierDestinations: [{endpoint: %q, bucket: deleted, credentialsSecretRef: {name: credential}}]", deleted.URL)
+	kit, c := &Kit{Items: parse(backupObjects("backup-keys", "destination: "+newBucket(t)+", "+earlier))}, cluster("[]")
+	var out string
+	if err := (Renewal{Say: func(line string) { out += line }}).Run(t.Context(), kit); err != nil || !strings.Contains(out, "bucket deleted, an earlier destination") {
+		t.Errorf("got %q and %v, want a line about the deleted bucket", out, err)
+	}
+	must(Surviving(t.Context(), kit, c, ""))
+	recoverInto(t, c, kit)
+	wantAllBucketsReadable(t, c, 1)
+}
