@@ -62,7 +62,7 @@ func TestOnlySupersededBackupsAreSuggestedForDeletion(t *testing.T) {
 		"NewestGoodBackupStays":           {[]string{"a", "b", "c defective", "d safety"}, 100, "a"},
 		"DeletedBundleSupersedesNothing":  {[]string{"a deleted", "b", "c", "d deleted"}, 100, "b"},
 		"EachSeriesKeepsItsNewest":        {[]string{"a files", "b foreign", "c", "d recreated"}, 100, ""},
-		"RequestedAndLargerBackupsGoLast": {[]string{"a requested", "b large", "c safety", "d", "e"}, 100, "c d a b"},
+		"RequestedAndLargerBackupsGoLast": {[]string{"a requested", "b large", "c safety", "d", "e"}, 100, "d a b"},
 		"BaseOfTheNewestStays":            {[]string{"a", "b base=a", "c base=a"}, 100, "b"},
 		"BaseOfARunningBackupStays":       {[]string{"a", "b", "c running base=a"}, 100, ""},
 		"BaseGoesWithAllDependents":       {[]string{"a", "b base=a", "c base=b", "d", "e"}, 1, "a b c"},

@@ -23,8 +23,6 @@ type backup struct {
 	backupv1.EnvironmentExport
 	series series
 	began  time.Time
-	// requested is true if a user asked for the backup.
-	requested bool
 }
 
 // chooseSuperseded chooses stored bundles whose deletion frees the wanted number of bytes, or as many as possible. It chooses only backups
@@ -65,10 +63,7 @@ func backupsOf(exports []backupv1.TenantExport) (all []backup) {
 	for _, x := range exports {
 		for _, e := range x.Status.Environments {
 			if e.StartedAt != nil {
-				all = append(all, backup{
-					EnvironmentExport: e, series: series{x.Namespace, e.Name, e.UID, x.Spec.Files}, began: e.StartedAt.Time,
-					requested: !e.Scheduled && e.SafetyOf == "",
-				})
+				all = append(all, backup{EnvironmentExport: e, series: series{x.Namespace, e.Name, e.UID, x.Spec.Files}, began: e.StartedAt.Time})
 			}
 		}
 	}
@@ -77,20 +72,22 @@ func backupsOf(exports []backupv1.TenantExport) (all []backup) {
 
 // superseded returns the backups that are older than the newest good backup of their series, in the order in which to delete them: the
 // oldest first, but the valuable ones last. A backup is valuable if a user requested it, or if data may have been lost since it was taken.
+// Safety copies are never superseded, because an interrupted restore may still need one.
 func superseded(all []backup) []backup {
+	all = slices.DeleteFunc(slices.Clone(all), func(b backup) bool { return b.SafetyOf != "" })
 	newest := map[series]backup{}
 	for _, b := range all {
-		if b.Good() && b.SafetyOf == "" && b.began.After(newest[b.series].began) {
+		if b.Good() && b.began.After(newest[b.series].began) {
 			newest[b.series] = b
 		}
 	}
 	value := func(b backup) int {
-		if b.requested || b.WholeSize > 0 && newest[b.series].WholeSize <= b.WholeSize/2 {
+		if !b.Scheduled || b.WholeSize > 0 && newest[b.series].WholeSize <= b.WholeSize/2 {
 			return 1
 		}
 		return 0
 	}
-	older := slices.DeleteFunc(slices.Clone(all), func(b backup) bool { return !b.began.Before(newest[b.series].began) })
+	older := slices.DeleteFunc(all, func(b backup) bool { return !b.began.Before(newest[b.series].began) })
 	slices.SortFunc(older, func(a, b backup) int {
 		return cmp.Or(cmp.Compare(value(a), value(b)), a.began.Compare(b.began), cmp.Compare(a.Bundle, b.Bundle))
 	})
