@@ -29,7 +29,7 @@ type Backups struct {
 // requested reports whether a flag enables backups.
 func (b Backups) requested() bool { return b.Bucket != "" || b.ObjectStore != nil && *b.ObjectStore }
 
-//nolint:gosec // G101: these are the names of Secrets and variables.
+//nolint:gosec,nolintlint // G101: these are the names of Secrets and variables.
 const (
 	defaultKeysSecret   = "backup-keys"
 	defaultBucketSecret = "backup-bucket"

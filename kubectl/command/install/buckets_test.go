@@ -129,3 +129,12 @@ func TestUnsavedKeysAreReportedUntilTheyAreSaved(t *testing.T) {
 		t.Errorf("got the files %v, want only the backup keys, and no recovery kits", files)
 	}
 }
+
+func TestFailedRunDoesNotRevertASettingThatWasChangedByHand(t *testing.T) {
+	slow.Test(t)
+	o := newOperator(t)
+	o.run(original + " --allow-images revoked.example.com")
+	o.run("kubectl patch " + installation.RuntimeConfig.Resource + ` default -p '{"spec": {"allowedImages": ["kept.example.com"]}}'`)
+	o.fail(again + " --values '" + file(t, "settings: {runtime: {"+installation.InvalidSetting+": 1}}") + "'")
+	o.run(again, "the last Helm operation failed", "kept.example.com", "!revoked.example.com", "is ready")
+}

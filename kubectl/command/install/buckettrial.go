@@ -74,7 +74,8 @@ func (t bucketTester) tryCredential(ctx context.Context, d backupv1.Destination,
 		}
 		local.err = fmt.Errorf("%w; %w", local.err, err)
 	}
-	if !bundles.Rejected(local.err) {
+	// A bucket's policy may admit only the cluster's network, so a denial counts only if a pod was to confirm it.
+	if t.relays == nil || !bundles.Denied(local.err) {
 		local.outcome = untried
 	}
 	return local

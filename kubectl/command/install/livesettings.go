@@ -23,6 +23,9 @@ type providerConfig struct {
 
 const backupProvider = "backup"
 
+// chartManager is the field manager of the chart's hook.
+const chartManager = "steading-chart"
+
 // readConfigs reads the ClusterProviderConfigs that exist.
 func (at *cluster) readConfigs(ctx context.Context, c *client.Client) error {
 	at.configs = map[string]providerConfig{}
@@ -133,14 +136,16 @@ func (at *cluster) currentValues() ([]byte, error) {
 // changedSince returns the live value of each deployed field that has been changed without the chart. attempted holds the fields of Helm's
 // newest revision, which the chart may have applied too.
 func (c providerConfig) changedSince(deployed, attempted fields) (fields, error) {
-	changed := fields{}
+	changed, byHand := fields{}, c.handWritten()
 	for name, value := range deployed {
 		asDeployed, err1 := c.has(name, value)
 		asAttempted, err2 := c.has(name, attempted[name])
 		if err := errors.Join(err1, err2); err != nil {
 			return nil, err
 		}
-		if !asDeployed && !asAttempted {
+		// A failed revision also repeats the changes that were made by hand before it.
+		byChart := asAttempted && c.Spec[name] != nil && byHand[name] == nil
+		if !asDeployed && !byChart {
 			changed[name] = c.Spec[name]
 		}
 	}
@@ -197,4 +202,31 @@ func difference(from, to any) (patch fields, _ error) {
 	}
 	err = json.Unmarshal(text, &patch)
 	return patch, err
+}
+
+// handWritten returns the fields of the spec that a client other than the chart's hook has written, in whole or in part.
+func (c providerConfig) handWritten() fields {
+	own, ofChart := fields{}, fields{}
+	for _, entry := range c.Metadata.ManagedFields {
+		var owned struct {
+			Spec fields `json:"f:spec"`
+		}
+		if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil {
+			continue
+		}
+		to := own
+		if entry.Manager == chartManager {
+			to = ofChart
+		}
+		for name, value := range c.Spec {
+			if owned.Spec["f:"+name] != nil {
+				to[name] = value
+			}
+		}
+	}
+	if ofChart["runtimeChart"] != nil { // Each upgrade changes its version.
+		delete(own, "runtimeChart")
+	}
+	delete(own, storeSetting)
+	return own
 }

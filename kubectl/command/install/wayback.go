@@ -31,8 +31,6 @@ const (
 	// savedValuesHeader is the first line of the values that uninstall saves.
 	savedValuesHeader = "# Saved by kubectl steading uninstall. With this line, install adds no defaults to these values."
 	savedValuesName   = "steading-values"
-	// chartManager is the field manager of the chart's hook.
-	chartManager = "steading-chart"
 )
 
 var (
@@ -190,33 +188,6 @@ func (at *cluster) savedValues() ([]byte, error) {
 		return nil
 	})
 	return all, err
-}
-
-// handWritten returns the fields of the spec that a client other than the chart's hook has written, in whole or in part.
-func (c providerConfig) handWritten() fields {
-	own, ofChart := fields{}, fields{}
-	for _, entry := range c.Metadata.ManagedFields {
-		var owned struct {
-			Spec fields `json:"f:spec"`
-		}
-		if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil {
-			continue
-		}
-		to := own
-		if entry.Manager == chartManager {
-			to = ofChart
-		}
-		for name, value := range c.Spec {
-			if owned.Spec["f:"+name] != nil {
-				to[name] = value
-			}
-		}
-	}
-	if ofChart["runtimeChart"] != nil { // Each upgrade changes its version.
-		delete(own, "runtimeChart")
-	}
-	delete(own, storeSetting)
-	return own
 }
 
 // savedSecrets returns the backup keys, and the Secrets whose names occur in the values or in a Tenant. It omits the Secrets that the next

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/httptransport"
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
@@ -61,6 +62,12 @@ func (p Probe) TryWriting(ctx context.Context) error {
 
 // Rejected reports whether an error is the response of a server, as opposed to a network error.
 func Rejected(err error) bool { return errors.Is(err, bucket.ErrServer) }
+
+// Denied reports whether an error is a response about the credential's permissions or the bucket's quota. Other responses may come from an
+// HTTP proxy that cannot reach the server.
+func Denied(err error) bool {
+	return bucket.Code(err) == "AccessDenied" || errors.Is(err, httptransport.ErrFull)
+}
 
 // RejectedEverywhere reports whether an error is a response that does not depend on the client's network. AccessDenied does, because a
 // bucket's policy can admit only the cluster's network, and so do the responses of an HTTP proxy.

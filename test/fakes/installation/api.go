@@ -39,7 +39,7 @@ var fixedResponses = map[string]string{
 func (c *Cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	if response, ok := fixedResponses[strings.TrimSuffix(r.URL.Path, "/")]; ok {
-		_, _ = io.WriteString(w, response) //nolint:gosec // The responses are constant.
+		_, _ = io.WriteString(w, response) //nolint:gosec,nolintlint // The responses are constant.
 		return
 	}
 	response, err := c.respond(r)
@@ -52,7 +52,7 @@ func (c *Cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(int(failure.ErrStatus.Code))
 		response = failure.ErrStatus
 	}
-	_ = json.NewEncoder(w).Encode(response) //nolint:errchkjson // An interrupted client has closed the connection.
+	_ = json.NewEncoder(w).Encode(response) //nolint:errchkjson,nolintlint // An interrupted client has closed the connection.
 }
 
 // keyOf parses the path of a request. The name is empty for a collection.

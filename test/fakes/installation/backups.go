@@ -45,7 +45,11 @@ func (r reader) Get(_ context.Context, key client.ObjectKey, into client.Object,
 	case *runtimev1.Home:
 		k.Resource = homes
 	}
-	o := r.cluster.Get(k)
+	return r.cluster.read(k, into)
+}
+
+func (c *Cluster) read(k Key, into any) error {
+	o := c.Get(k)
 	if o == nil {
 		return notFound(k)
 	}
@@ -57,7 +61,7 @@ func (c *Cluster) catalogs() *catalog.Catalogs { return &catalog.Catalogs{Client
 // BackupSettings returns the spec of provider-backup's config. It is zero if there is none.
 func (c *Cluster) BackupSettings() backupv1.ProviderConfigSpec {
 	config := &backupv1.ClusterProviderConfig{}
-	c.must(client.IgnoreNotFound(reader{cluster: c}.Get(c.t.Context(), client.ObjectKey{Name: BackupConfig.Name}, config)))
+	c.must(client.IgnoreNotFound(c.read(BackupConfig, config)))
 	return config.Spec
 }
 
