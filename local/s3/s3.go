@@ -28,6 +28,8 @@ type Options struct {
 	Address string
 	// Durable runs the server as the platform's object store runs. By default it neither flushes uploads nor keeps space free.
 	Durable bool
+	// Binary is the path of the server's binary. The default is the server of this source tree.
+	Binary string
 	// Env holds further variables of the server, as KEY=value.
 	Env []string
 	// Progress gets progress lines while the server is first built. Optional.
@@ -83,8 +85,9 @@ func (s *Server) start(ctx context.Context, o Options) error {
 		return err
 	}
 	err = s.supervisor.Start(ctx, local.Component{
-		Name: component, Path: tools.Path(toolchain.S3), Args: []string{"-dir=" + dir, "-listen=" + address, "-plain=" + strconv.FormatBool(!o.Durable)},
-		Env: append([]string{"AWS_ACCESS_KEY_ID=" + s.AccessKeyID, "AWS_SECRET_ACCESS_KEY=" + s.SecretAccessKey}, o.Env...),
+		Name: component, Path: cmp.Or(o.Binary, tools.Path(toolchain.S3)),
+		Args: []string{"-dir=" + dir, "-listen=" + address, "-plain=" + strconv.FormatBool(!o.Durable)},
+		Env:  append([]string{"AWS_ACCESS_KEY_ID=" + s.AccessKeyID, "AWS_SECRET_ACCESS_KEY=" + s.SecretAccessKey}, o.Env...),
 		Ready: func(ctx context.Context) error {
 			_, err := client.ListBuckets(ctx)
 			return err

@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// composeFile has three features to test: a bind mount of a missing directory, which becomes a volume, a one-off service that counts its
-// runs on that volume, and a value that is stored in the Secret.
+// composeFile has four features to test: a bind mount of a missing directory, which becomes a volume, a one-off service that counts its
+// runs on that volume, a value that is stored in the Secret, and a secret that the platform generates since v0.8.0.
 const composeFile = `name: shop
 services:
   migrate:
@@ -25,7 +26,7 @@ services:
     image: IMAGE
     command: [sh, -c, "trap exit TERM; httpd -f -p 8080 -h /data & wait"]
     ports: ["8080:8080"]
-    environment: {PASSWORD: "${PASSWORD}"}
+    environment: {PASSWORD: "${PASSWORD}", GENERATED: "${STEADING_SECRET_KEY:-default}"}
     volumes: ["./data:/data"]
     depends_on: {migrate: {condition: service_completed_successfully}}
 `
@@ -34,10 +35,15 @@ services:
 type stack struct {
 	dir   string
 	login login
+	// generated is the value of the generated secret under the release.
+	generated string
 }
 
 func (s *stack) create(t *testing.T, release version) {
 	file := strings.ReplaceAll(composeFile, "IMAGE", suite.Registry.Host()+"/local/busybox:1")
+	if !from.Since("v0.8.0") {
+		file = strings.ReplaceAll(file, "STEADING_SECRET_KEY", "UNSET_KEY")
+	}
 	must(t, os.WriteFile(filepath.Join(s.dir, "compose.yaml"), []byte(file), 0o600))
 	must(t, os.WriteFile(filepath.Join(s.dir, ".env"), []byte("PASSWORD=hunter2\n"), 0o600))
 	awaitTenant(t, "globex")
@@ -45,6 +51,10 @@ func (s *stack) create(t *testing.T, release version) {
 	harness.Eventually(t, "globex takes claims", func(ctx context.Context) error { return suite.Reload(ctx, harness.Environment("globex", "web")) })
 	s.run(t, release, "up --expose web --access Owners --cpu 500m --memory 256Mi", "created")
 	s.inWeb(t, "echo socks >/data/index.html")
+	s.generated = s.inWeb(t, "echo $GENERATED")
+	if from.Since("v0.8.0") && !regexp.MustCompile(`^[0-9a-f]{32}\n$`).MatchString(s.generated) {
+		t.Fatalf("the generated secret is %q, want 32 hexadecimal digits", s.generated)
+	}
 	s.wantData(t)
 	s.login = signIn(t, release.owner, "shop")
 	s.login.wantPage(t, "socks\n")
@@ -80,7 +90,7 @@ func (s *stack) inWeb(t *testing.T, script string) string {
 
 func (s *stack) wantData(t *testing.T) {
 	t.Helper()
-	if have, want := s.inWeb(t, "cat /data/runs /data/index.html; echo $PASSWORD"), "migrated\nsocks\nhunter2\n"; have != want {
-		t.Errorf("the task's runs, the file and the password are %q, want %q", have, want)
+	if have, want := s.inWeb(t, "cat /data/runs /data/index.html; echo $PASSWORD; echo $GENERATED"), "migrated\nsocks\nhunter2\n"+s.generated; have != want {
+		t.Errorf("the task's runs, the file, the password and the generated secret are %q, want %q", have, want)
 	}
 }

@@ -74,6 +74,9 @@ func TestUpgrade(t *testing.T) {
 	if from.Since("v0.7.0") {
 		all["Manifest"] = committedManifest{dir: t.TempDir()}
 	}
+	if from.Since("v0.8.0") {
+		all["ObjectStore"] = &objectStore{dir: t.TempDir()}
+	}
 	must(t, suite.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))
 	if from.Since("v0.5.0") {
 		ours.operator = suite.PluginUser(t, "opal", "system:masters")
