@@ -187,15 +187,23 @@ type Obsolescence struct {
 	// recreated from its backups.
 	CompositeUID types.UID `json:"compositeUID"`
 	// MinPeriod is the value that spec.backup.keepObsolete had when the backup was taken. If it is absent, the backup gets no period.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	MinPeriod steading.Period `json:"minPeriod,omitempty"`
 	// Period is how long the backup is retained once it is obsolete: the longer of minPeriod and spec.backup.keepObsolete. Absent if either
 	// is not set, or if another Tenant took the backup.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	Period steading.Period `json:"period,omitempty"`
 	// Since is when the period started. Absent while the backup still has a purpose.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
+
+	// The periods are plain strings in the schema. In an unbounded list, the CEL rule of their type exceeds the API server's cost budget.
 }
 
 // A Defect is a problem that makes a backup incomplete or unusable.

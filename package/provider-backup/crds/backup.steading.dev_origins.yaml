@@ -695,22 +695,12 @@ spec:
                           gets no period.
                         maxLength: 32
                         type: string
-                        x-kubernetes-validations:
-                        - message: write one number up to 9999 followed by the unit
-                            s, m, h or d, such as 90m or 14d; for no limit, leave
-                            the field out
-                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       period:
                         description: |-
                           Period is how long the backup is retained once it is obsolete: the longer of minPeriod and spec.backup.keepObsolete. Absent if either
                           is not set, or if another Tenant took the backup.
                         maxLength: 32
                         type: string
-                        x-kubernetes-validations:
-                        - message: write one number up to 9999 followed by the unit
-                            s, m, h or d, such as 90m or 14d; for no limit, leave
-                            the field out
-                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       since:
                         description: Since is when the period started. Absent while
                           the backup still has a purpose.
