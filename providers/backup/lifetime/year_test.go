@@ -3,6 +3,7 @@ package lifetime
 import (
 	"fmt"
 	"maps"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"testing"
@@ -238,6 +239,7 @@ func (s *simulation) growth() (grown []string) {
 
 func simulateYear(t *testing.T, merged bool) {
 	t.Helper()
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))    // The simulation is sequential, and further threads only add switches.
 	defer debug.SetGCPercent(debug.SetGCPercent(1000)) // The simulation produces much garbage, and retains little.
 	s := newSimulation(t, installedSettings(t), merged)
 	s.run(365)
