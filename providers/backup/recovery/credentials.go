@@ -118,11 +118,14 @@ func (r Renewal) platformCredentials(ctx context.Context, destination map[string
 // environmentCredentials returns the credential in the variables of the AWS CLI, if they are set.
 func environmentCredentials() []credential {
 	data := map[string]any{}
-	for entry, variable := range map[string]string{"accessKeyID": "AWS_ACCESS_KEY_ID", "secretAccessKey": "AWS_SECRET_ACCESS_KEY", "sessionToken": "AWS_SESSION_TOKEN"} {
+	set := func(entry, variable string) {
 		if value := os.Getenv(variable); value != "" {
 			data[entry] = base64.StdEncoding.EncodeToString([]byte(value))
 		}
 	}
+	set("accessKeyID", "AWS_ACCESS_KEY_ID")
+	set("secretAccessKey", "AWS_SECRET_ACCESS_KEY")
+	set("sessionToken", "AWS_SESSION_TOKEN")
 	switch {
 	case data["accessKeyID"] == nil:
 		return nil
