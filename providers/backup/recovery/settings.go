@@ -48,7 +48,7 @@ func (r Recovery) addSettings(ctx context.Context, k *Kit, saved *unstructured.U
 	} else {
 		_, err = compare(saved, live)
 	}
-	return describeMerge(differences(specPath, before, live.Object["spec"]), differences(specPath, saved.Object["spec"], live.Object["spec"])), err
+	return describeMerge(saved, live, before), err
 }
 
 // createSettings creates a Tenant or a config. The kit's spec.objectStore is never used, because it describes the lost cluster.
@@ -74,12 +74,24 @@ func awaitsSettings(saved, live *unstructured.Unstructured) bool {
 	return live.GetAnnotations()[AnnotationRecoveredAt] == "" && !isOriginal && !adopted
 }
 
-func describeMerge(added, differing []string) string {
+// describeMerge names the fields in which the live spec differs from its earlier value, and from the kit.
+func describeMerge(saved, live *unstructured.Unstructured, before any) string {
+	var added, removed []string
+	for _, path := range differences(specPath, before, live.Object["spec"]) {
+		if _, found, _ := unstructured.NestedFieldNoCopy(live.Object, strings.Split(path, ".")...); found {
+			added = append(added, path)
+		} else {
+			removed = append(removed, path)
+		}
+	}
 	outcome := "exists"
 	if len(added) > 0 {
 		outcome = "the kit's settings were added: " + strings.Join(added, ", ")
 	}
-	if len(differing) > 0 {
+	if len(removed) > 0 {
+		outcome += "; these settings are not in the kit, and were removed: " + strings.Join(removed, ", ")
+	}
+	if differing := differences(specPath, saved.Object["spec"], live.Object["spec"]); len(differing) > 0 {
 		outcome += "; these settings differ from the kit, and are left unchanged: " + strings.Join(differing, ", ")
 	}
 	return outcome

@@ -128,7 +128,8 @@ func TestSettingsAreMergedWithThoseOfTheNewInstallation(t *testing.T) {
 			live:         "{owners: [{kind: Group, name: ada}], quota: {maxEnvironments: 10}, docker: Denied, backup: {keep: {daily: 7}, keepObsolete: 30d}, resourceRef: {name: x}}",
 			want: "{owners: [{kind: User, name: ada}, {kind: Group, name: ada}], members: [{kind: User, name: ben}], quota: {maxEnvironments: 30}, docker: Allowed, " +
 				"backup: {keep: {monthly: 12}}, resourceRef: {name: x}}",
-			prints: "spec.members, spec.owners, spec.quota.maxEnvironments; these settings differ from the kit, and are left unchanged: spec.owners\n",
+			prints: "spec.members, spec.owners, spec.quota.maxEnvironments; these settings are not in the kit, and were removed: spec.backup.keep.daily, " +
+				"spec.backup.keepObsolete; these settings differ from the kit, and are left unchanged: spec.owners\n",
 		},
 		"TenantWithoutBackups": {
 			object: tenant, saved: "{builds: {}}", liveMetadata: byInstall + "]", live: "{backup: {schedule: '@daily', keepObsolete: 30d}}",
