@@ -202,7 +202,9 @@ func (m *matrixRun) wantOnlyDeletedJobsFailed() {
 		}
 		failed++
 		output, err := m.Log(m.Context(), j)
-		if err != nil || j.Conclusion != "failure" || !m.deleted[j.RunnerID] || !strings.Contains(output, "the runner's pod was deleted") {
+		// A runner closes the log before it reports the result. If its pod is deleted in between, the cause cannot be appended.
+		explained := strings.Contains(output, "the runner's pod was deleted") || strings.HasSuffix(strings.TrimSpace(output), "Job succeeded")
+		if err != nil || j.Conclusion != "failure" || !m.deleted[j.RunnerID] || !explained {
 			m.Errorf("job %+v did not pass (pod deleted: %t), and its log is (error: %v):\n%s", j, m.deleted[j.RunnerID], err, output)
 		}
 	}
