@@ -88,7 +88,7 @@ func readyClaim(kind string, conditions ...xpv2.Condition) client.Claim {
 }
 
 // reported returns the messages of a claim's cause and problems.
-func reported(t *testing.T, claim client.Claim, backups ...client.Backup) (messages string) {
+func reported(t *testing.T, claim client.Claim, backups ...client.Backup) string {
 	t.Helper()
 	s, status := summarize(claim)
 	parts := conditionParts(status, false)
@@ -96,13 +96,14 @@ func reported(t *testing.T, claim client.Claim, backups ...client.Backup) (messa
 	api := httptest.NewServer(http.NotFoundHandler())
 	defer api.Close()
 	c.FindProblems(t.Context(), client.For(&rest.Config{Host: api.URL}, ""))
+	var text strings.Builder
 	if c.Cause != nil {
-		messages = c.Cause.Message
+		text.WriteString(c.Cause.Message)
 	}
 	for _, p := range c.Problems {
-		messages += "\n" + p.Message
+		text.WriteString("\n" + p.Message)
 	}
-	return messages
+	return text.String()
 }
 
 func TestEveryConditionIsClassified(t *testing.T) {

@@ -52,9 +52,9 @@ func addHeadline(s *terminal.Screen, c *trace.Chain) {
 
 func addCause(s *terminal.Screen, c *trace.Chain) {
 	var table terminal.Rows
-	note, said := c.Message, c.Message
+	note, shown := c.Message, []string{c.Message}
 	if cause := c.Cause; cause != nil {
-		said += cause.Message
+		shown = append(shown, cause.Message)
 		if note = strings.TrimPrefix(note, cause.Message+"; "); strings.Contains(cause.Message, note) {
 			note = ""
 		}
@@ -70,7 +70,7 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 		}
 	}
 	for _, p := range c.Problems {
-		said += p.Message
+		shown = append(shown, p.Message)
 		if strings.Contains(p.Message, note) {
 			note = ""
 		}
@@ -82,7 +82,7 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 	if note != "" {
 		table.Add("Note", note)
 	}
-	if notKept := c.NotKept(); !strings.Contains(said, notKept) {
+	if notKept := c.NotKept(); !strings.Contains(strings.Join(shown, "\n"), notKept) {
 		table.Add("Note", notKept)
 	}
 	s.Block(terminal.Wrap, inUserTerms(c, table))

@@ -66,7 +66,7 @@ func secretVariable(name string) string {
 func unusedWarning(e *steading.Environment, values generatedsecrets.Values, name string) string {
 	switch variable, use := secretVariable(name), compose.SecretUseOf(e); {
 	case slices.Contains(use.Supplied, variable):
-		return fmt.Sprintf("Warning: the services do not use a generated value for %s. An \"up\" has supplied another value from .env or the shell.", variable)
+		return fmt.Sprintf("Warning: the services do not use a generated value for %s. Another value was supplied from .env or the shell when the environment was last deployed.", variable)
 	case len(values[variable]) > 0 && !slices.Contains(use.Generated, variable):
 		return fmt.Sprintf("Warning: the claim does not refer to %s. Unless one of its Secrets does, this value is not in use.", variable)
 	default:

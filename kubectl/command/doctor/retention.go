@@ -70,7 +70,7 @@ func evaluateRetention(tenants []steading.Tenant, environments []steading.Enviro
 			display.Bytes(size), caution, strings.Join(ids, " ")))
 	}
 	if len(advice) == 0 {
-		return good("each Tenant with spec.backup has keepObsolete, and no obsolete backup is exempt from it")
+		return good("each Tenant with spec.backup has keepObsolete, and no older leftovers remain")
 	}
 	return warning("%s", strings.Join(advice, ". Also, "))
 }

@@ -20,7 +20,7 @@ func newFileName(base, extension string) string {
 }
 
 func exists(name string) bool {
-	_, err := os.Lstat(name)
+	_, err := os.Lstat(name) //nolint:gosec // The file is in the user's own directory.
 	return err == nil
 }
 

@@ -53,7 +53,8 @@ type wayBack struct {
 
 // savedByUninstall reports whether a values file is the complete description of an earlier platform.
 func savedByUninstall(file string) bool {
-	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() { // A pipe can be read only once.
+	info, err := os.Stat(file)                  //nolint:gosec // The user chooses the path.
+	if err != nil || !info.Mode().IsRegular() { // A pipe can be read only once.
 		return false
 	}
 	text, _ := os.ReadFile(file) //nolint:gosec // The user chooses the path, and mergeFiles reports an error.

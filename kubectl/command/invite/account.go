@@ -33,14 +33,14 @@ func create(ctx context.Context, c *client.Client, spec v1alpha1.AccountSpec) er
 // ExpiryWarnings returns a warning with the remedy for each CI invitation that expires soon or has expired. It ignores a user
 // without a role, whose invitation gives no access.
 func ExpiryWarnings(all []v1alpha1.Account, tenants []steading.Tenant, now time.Time) (warnings []string) {
-	for i := range all {
+	for _, account := range all {
 		var joined []string
-		for j := range tenants {
-			if login.RoleIn(&tenants[j].Spec, all[i].Spec.User, nil) != "" {
-				joined = append(joined, tenants[j].Name)
+		for _, tenant := range tenants {
+			if login.RoleIn(&tenant.Spec, account.Spec.User, nil) != "" {
+				joined = append(joined, tenant.Name)
 			}
 		}
-		if warning := credentialcheck.ExpiryWarning(&all[i], joined, now); warning != "" && len(joined) > 0 {
+		if warning := credentialcheck.ExpiryWarning(&account, joined, now); warning != "" && len(joined) > 0 {
 			warnings = append(warnings, warning)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 func TestUpAsksInATerminalBeforeASecretSwitches(t *testing.T) {
 	c := newCluster(t, secretProject("secrets: [password]"))
-	c.wantNoWarning("up")
+	c.wantUpWithoutWarning()
 	c.supply("laptop")
 	atTerminal(c)
 	c.takeRequests()

@@ -26,10 +26,10 @@ func (c *cluster) supply(value string) {
 	c.write(map[string]string{".env": "HOST=db\nSTEADING_SECRET_DB=" + value})
 }
 
-func (c *cluster) wantNoWarning(line string) {
+func (c *cluster) wantUpWithoutWarning() {
 	c.t.Helper()
-	if out := c.wantExit(line, 0); strings.Contains(out, "Warning") {
-		c.t.Errorf("%s prints a warning:\n%s", line, out)
+	if out := c.wantExit("up", 0); strings.Contains(out, "Warning") {
+		c.t.Errorf("up prints a warning:\n%s", out)
 	}
 }
 
@@ -44,13 +44,13 @@ func TestUpNamesASecretThatSwitchesWhereverItIsUsed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t, secretProject(keys))
 			c.supply("laptop")
-			c.wantNoWarning("up")
+			c.wantUpWithoutWarning()
 			c.supply("")
 			c.wantExit("up", 0, toGenerated, "secrets.md#rotate-a-password")
-			c.wantNoWarning("up")
+			c.wantUpWithoutWarning()
 			c.supply("laptop")
 			c.wantExit("up", 0, toSupplied)
-			c.wantNoWarning("up")
+			c.wantUpWithoutWarning()
 		})
 	}
 }
@@ -61,14 +61,14 @@ func TestUpFindsASwitchInTheClaimOfAnEarlierRelease(t *testing.T) {
 		forget := func() {
 			c.edit(func(e *steading.Environment) { delete(e.Annotations, names.AnnotationComposeSources) })
 		}
-		c.wantNoWarning("up")
+		c.wantUpWithoutWarning()
 		forget()
-		c.wantNoWarning("up")
+		c.wantUpWithoutWarning()
 		forget()
 		t.Setenv("STEADING_SECRET_DB", "laptop")
 		c.wantExit("up", 0, "STEADING_SECRET_DB is set in the shell")
 		forget()
-		c.wantNoWarning("up")
+		c.wantUpWithoutWarning()
 		forget()
 		t.Setenv("STEADING_SECRET_DB", "")
 		c.wantExit("up", 0, toGenerated)
@@ -77,7 +77,7 @@ func TestUpFindsASwitchInTheClaimOfAnEarlierRelease(t *testing.T) {
 
 func TestUpWarnsAboutAnEditThatReplacesASecret(t *testing.T) {
 	c := newCluster(t, secretProject("environment: {SEED: own}"))
-	c.wantNoWarning("up")
+	c.wantUpWithoutWarning()
 	for _, value := range []string{"${STEADING_SECRET_DB}", "${STEADING_SECRET_DB2}", "own"} {
 		c.write(secretProject("environment: {SEED: '" + value + "'}"))
 		c.wantExit("up", 0, "this change replaces a secret of db")

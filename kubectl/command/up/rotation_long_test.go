@@ -56,7 +56,7 @@ func (r *rotation) applicationConnects() bool {
 func (r *rotation) deploy(file string) {
 	r.t.Helper()
 	r.write(map[string]string{"compose.yaml": file})
-	r.wantNoWarning("up")
+	r.wantUpWithoutWarning()
 	if !r.applicationConnects() {
 		r.t.Fatalf("the application is locked out with this file:\n%s", file)
 	}
@@ -78,7 +78,7 @@ func TestTheManualRotatesThePasswordOfPostgreSQL(t *testing.T) {
 	const image = "image: ${APP_IMAGE}\n    entrypoint: [run]"
 	file := "name: shop\n" + strings.NewReplacer("build: .", image, "image: postgres:17", image).Replace(find(`(?s)'''yaml\n(.*?)'''`)[0])
 	r := &rotation{server: databases.Postgres(t), cluster: newCluster(t, map[string]string{"compose.yaml": file}), values: generatedsecrets.Values{}}
-	r.wantNoWarning("up")
+	r.wantUpWithoutWarning()
 	r.check(r.shell("db", `psql -c "CREATE ROLE postgres LOGIN SUPERUSER PASSWORD '$POSTGRES_PASSWORD'"`))
 
 	r.deploy(file + "      " + find(`1\. Add '(.*?)' to the 'environment' of 'db', and run 'kubectl steading up'`)[0] + "\n")

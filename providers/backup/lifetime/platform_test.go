@@ -208,8 +208,8 @@ func (p *platform) night() {
 }
 
 // advanceTo advances the clock to the next time that has the given hour.
-func (p *platform) advanceTo(hour time.Duration) {
-	next := p.now().Truncate(day).Add(hour * time.Hour)
+func (p *platform) advanceTo(hour int) {
+	next := p.now().Truncate(day).Add(time.Duration(hour) * time.Hour)
 	if !next.After(p.now()) {
 		next = next.Add(day)
 	}

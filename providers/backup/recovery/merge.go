@@ -7,14 +7,13 @@ import (
 	"strings"
 )
 
-// A mergeRule specifies how a field of a kit's Tenant or config is combined with the live object's field.
+// A mergeRule specifies how a field of a kit's Tenant or config is combined with the live object's field. The zero value merges an object
+// field by field, and uses the kit's value if the live value is missing or only a default.
 type mergeRule int
 
 const (
-	// byField merges an object field by field. The kit's value is used if the live value is missing or only a default.
-	byField mergeRule = iota
 	// ignored fields are neither changed nor reported, because they always belong to one installation.
-	ignored
+	ignored mergeRule = iota + 1
 	// neverAdded fields are only reported, because they refer to something that the Helm chart installs.
 	neverAdded
 	// whole fields are added only if they are missing, because a mixture of two values would be invalid.

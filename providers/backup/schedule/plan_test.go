@@ -173,7 +173,7 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 				have = append(have, r.export.Name)
 			}
 			if strings.Join(have, " ") != tc.gone || (len(shrunk) > 0) != tc.shrunk {
-				t.Errorf("%q expire, %q have shrunk; want %q, %t", have, shrunk, tc.gone, tc.shrunk)
+				t.Errorf("%q expire, %d have shrunk; want %q, %t", have, len(shrunk), tc.gone, tc.shrunk)
 			}
 		})
 	}
