@@ -18,7 +18,8 @@ import (
 
 func TestResolveAndPull(t *testing.T) {
 	f := newRegistry(t)
-	digest := f.push(t, "charts/runtime", "1.0.0_a", chartImage(t, chartLayerType, chartArchive(t, "1.0.0+a")))
+	archive := chartArchive(t, "1.0.0+a")
+	digest := f.push(t, "charts/runtime", "1.0.0_a", chartImage(t, chartLayerType, archive))
 	f.set("bearer", nil)
 	c := f.client()
 	c.Charts = &ChartCache{}
@@ -31,7 +32,7 @@ func TestResolveAndPull(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(chartArchive(t, "1.0.0+a"), ch); diff != "" {
+	if diff := cmp.Diff(archive, ch); diff != "" {
 		t.Error(diff)
 	}
 
