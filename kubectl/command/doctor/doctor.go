@@ -46,6 +46,14 @@ func warningOr(doubts []string, otherwise finding) finding {
 	return warning("%s", strings.Join(doubts, "; "))
 }
 
+// adviceOr is like [warningOr] for warnings that end with a command. Each gets its own line, so that the command can be copied.
+func adviceOr(advice []string, otherwise finding) finding {
+	if len(advice) == 0 {
+		return otherwise
+	}
+	return warning("%s", strings.Join(advice, "\n"))
+}
+
 // absent returns a finding for something that is optional or not installed yet.
 func absent(format string, args ...any) finding {
 	return finding{trace.Off, fmt.Sprintf(format, args...)}

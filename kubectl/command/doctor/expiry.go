@@ -42,7 +42,7 @@ func (c cluster) checkExpiry(ctx context.Context) finding {
 	}
 	now := time.Now()
 	warnings := slices.Concat(invite.ExpiryWarnings(accounts, tenants, now), expiringCredentials(contexts), c.expiringEnvironments(ctx, environments, now))
-	return warningOr(warnings, good("no CI invitation, Context credential or environment expires soon, apart from previews and sandboxes"))
+	return adviceOr(warnings, good("no CI invitation, Context credential or environment expires soon, apart from previews and sandboxes"))
 }
 
 func expiringCredentials(all []*steading.Context) (warnings []string) {

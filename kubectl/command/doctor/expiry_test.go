@@ -33,7 +33,7 @@ func TestWhatExpiresSoonIsAWarningWithItsRemedy(t *testing.T) {
 		{accounts, invitation("2001"), trace.Waiting, "kubectl steading invite login:ci --ci --replace --tenant acme"},
 		{accounts, "forbidden", trace.Waiting, "permission to read Accounts"},
 		{environments, "items: [" + lastDay("") + "]", trace.Waiting, `kubectl patch environment dev -n tenant-acme --type merge -p '{"spec":{"expireAfter":"21d"}}'`},
-		{environments, "items: [" + strings.Repeat(lastDay(""), 7) + "]", trace.Waiting, "; 2 more environments"},
+		{environments, "items: [" + strings.Repeat(lastDay(""), 7) + "]", trace.Waiting, "\n2 more environments"},
 		{environments, "items: [" + lastDay("labels: {steading.dev/agent: a}") + lastDay("annotations: {steading.dev/pull-request: a}") + "]", trace.Good, "apart from"},
 		{claims + "contexts", "items: [{metadata: {namespace: tenant-acme, name: edge}, status: {conditions: [{type: CredentialCurrent, status: 'False', message: renew}]}}]",
 			trace.Waiting, "Context acme/edge: renew"},

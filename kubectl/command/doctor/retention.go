@@ -57,22 +57,19 @@ func evaluateRetention(tenants []steading.Tenant, environments []steading.Enviro
 		}
 	}
 	if len(unlimited) > 0 {
-		advice = append(advice, fmt.Sprintf(`safety copies and the backups of deleted environments never expire. To limit new ones, set spec.backup.keepObsolete: `+
-			`kubectl patch tenant %s -n %s --type merge -p '{"spec":{"backup":{"keepObsolete":"%s"}}}'`, strings.Join(unlimited, " "), names.SystemNamespace, suggestedPeriod))
+		advice = append(advice, fmt.Sprintf(`in %s, safety copies and the backups of deleted environments never expire. To limit new ones, set spec.backup.keepObsolete: `+
+			`kubectl patch tenant %s -n %s --type merge -p '{"spec":{"backup":{"keepObsolete":"%s"}}}'`,
+			strings.Join(unlimited, ", "), strings.Join(unlimited, " "), names.SystemNamespace, suggestedPeriod))
 	}
 	if len(ids) > 0 {
 		caution := "If you no longer need them"
 		if adopted {
 			caution = "If the recovery is complete, no other platform uses them, and you no longer need them"
 		}
-		// The command comes last, so that it can be copied up to the end of the line.
 		advice = append(advice, fmt.Sprintf("%s of safety copies and backups of deleted environments will not expire. %s, run kubectl steading bundles delete %s",
 			display.Bytes(size), caution, strings.Join(ids, " ")))
 	}
-	if len(advice) == 0 {
-		return good("each Tenant with spec.backup has keepObsolete, and no older leftovers remain")
-	}
-	return warning("%s", strings.Join(advice, ". Also, "))
+	return adviceOr(advice, good("each Tenant with spec.backup has keepObsolete, and no older leftovers remain"))
 }
 
 // leftovers returns a tenant's obsolete backups that have no end, and that no other backup depends on.

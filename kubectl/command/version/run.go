@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/trace"
@@ -54,7 +55,11 @@ func showVersion(out io.Writer, format string, r *Report) error {
 		packages.Add(p.Name, p.Version, health)
 	}
 	for _, c := range r.Checks {
-		checks.Add(c.State.Mark()+" "+c.Name, c.Message)
+		label := c.State.Mark() + " " + c.Name
+		for line := range strings.SplitSeq(c.Message, "\n") {
+			checks.Add(label, line)
+			label = ""
+		}
 	}
 	s.Block(terminal.Cut, versions)
 	s.Block(terminal.Wrap, packages)
