@@ -71,7 +71,7 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 	}
 	for _, p := range c.Problems {
 		shown = append(shown, p.Message)
-		if strings.Contains(p.Message, note) {
+		if strings.Contains(p.Message, note) || strings.HasPrefix(note, expiryPhrase) && strings.Contains(p.Message, expiryPhrase) {
 			note = ""
 		}
 		table.Add("Warning", p.Message)
