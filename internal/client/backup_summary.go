@@ -60,7 +60,7 @@ func (b Backup) describeEnd() string {
 	case period != "":
 		return "expires " + string(period) + " after its restore is resolved"
 	case b.Status.Scheduled:
-		return "rotates while its environment is backed up"
+		return "rotates, and stays after its environment is deleted"
 	default:
 		return "does not expire"
 	}

@@ -156,7 +156,7 @@ func TestEachBackupShowsItsEnd(t *testing.T) {
 		"Last":             "expires " + display.Date(now.AddDate(0, 0, 7)),
 		"Scheduled":        "rotates, and expires 30d after its environment is deleted",
 		"Obsolete":         "expires " + display.Date(now.AddDate(0, 0, 10)),
-		"FieldRemoved":     "rotates while its environment is backed up",
+		"FieldRemoved":     "rotates, and stays after its environment is deleted",
 		"UnresolvedSafety": "expires 90d after its restore is resolved",
 	} {
 		if got := all[name].Summary().Notes; len(got) != 1 || got[0] != want {
