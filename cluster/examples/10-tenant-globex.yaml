@@ -10,4 +10,4 @@ spec:
   - kind: Group
     name: globex-admins
   # Backups need real containers, or your own bucket: see docs/operate/backups.md.
-  backup: {schedule: "0 3 * * *", keepObsolete: 30d}
+  backup: {keepObsolete: 30d}
