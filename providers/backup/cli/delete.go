@@ -19,6 +19,7 @@ type deleteCommand struct {
 
 // A deletion holds one tenant's bundles in the order in which they are deleted.
 type deletion struct {
+	tenant  string
 	buckets bucket.Set
 	bundles []string
 }
@@ -41,9 +42,12 @@ func (x deleteCommand) run(ctx context.Context, c *session) error {
 			}
 			c.printf("deleted %s", id)
 		}
+		if platform, err := c.cluster(); err == nil && c.KitFile == "" {
+			_ = platform.RequestReview(ctx, one.tenant) // Ignore the error: the hourly review notices the deletion too.
+		}
 	}
 	if len(missing) > 0 {
-		return fmt.Errorf("there is no bundle %s: use a name from the output of the list command", strings.Join(missing, " or "))
+		return fmt.Errorf("there is no bundle %s: use a name that kubectl steading bundles list prints", strings.Join(missing, " or "))
 	}
 	return nil
 }
@@ -76,7 +80,7 @@ func (x deleteCommand) plan(ctx context.Context, d *recovery.Destination) (all [
 		if err != nil {
 			return nil, nil, fmt.Errorf("nothing was deleted: %w", err)
 		}
-		all = append(all, deletion{buckets, ordered})
+		all = append(all, deletion{tenant, buckets, ordered})
 	}
 	return all, missing, nil
 }

@@ -32,7 +32,8 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs)
 	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "review", Reconciler: Reconciler(catalogs), Watches: []source.Source{
 		framework.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
 		framework.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, framework.Changed(func(before, now *v1alpha1.TenantExport) bool {
-			return now.Spec.Trigger == v1alpha1.TriggerFound && before.Status.Phase == ""
+			const requested = meta.AnnotationKeyReconcileRequestedAt
+			return now.Spec.Trigger == v1alpha1.TriggerFound && before.Status.Phase == "" || now.Annotations[requested] != before.Annotations[requested]
 		})),
 		framework.Watch(mgr, &v1alpha1.TenantRestore{}, catalog.ToTenant, framework.Changed(func(before, now *v1alpha1.TenantRestore) bool {
 			return now.Status.Phase.Final() && !before.Status.Phase.Final()

@@ -47,6 +47,7 @@ func TestFullStoreWarnsFirstAndIsRepairedAsAdvised(t *testing.T) {
 	// The cluster has no ingress controller, so doctor may fail for another reason.
 	advice := c.run(t, printedCommand(t, warning, "doctor")+" || true", "backups by tenant: acme", "acme (StoreNearlyFull)")
 	c.run(t, printedCommand(t, advice, "bundles delete"), "deleted acme/")
+	c.run(t, "timeout 120 sh -c 'until kubectl steading backups acme/dev | grep Lost; do sleep 1; done'")
 	c.run(t, "kubectl steading bundles verify acme", fmt.Sprintf("acme/backup-%d/", taken))
 	c.run(t, backUpNewData(taken+3))
 	c.run(t, awaitReason+"OnSchedule")
