@@ -72,25 +72,20 @@ func (b Backup) ObsoletePeriod() steading.Period {
 	return cmp.Or(b.Status.Obsolescence, &backupv1.Obsolescence{}).Period
 }
 
-// RestorableUntil returns until when an environment that was just deleted can be restored from one of the given backups. The time is zero
-// if one of them does not expire. It returns false if none of them can restore the environment.
-func RestorableUntil(all []Backup, e *steading.Environment, now time.Time) (until time.Time, ok bool) {
-	for _, b := range all {
-		if !b.Complete() || b.Trigger == triggerRestore || b.Status.UID != e.UID {
-			continue
-		}
-		end := b.ExpiresAt
-		if period := b.ObsoletePeriod(); end.IsZero() && period != "" { // The provider has not started the period yet.
-			end = now.Add(period.Duration())
-		}
-		if end.IsZero() {
-			return end, true
-		}
-		if end.After(until) {
-			until = end
-		}
+// EndAfterDeletion returns when the backup expires if its environment is deleted now. The time is zero if the backup does not expire.
+func (b Backup) EndAfterDeletion(now time.Time) time.Time {
+	if period := b.ObsoletePeriod(); b.ExpiresAt.IsZero() && period != "" { // The provider has not started the period yet.
+		return now.Add(period.Duration())
 	}
-	return until, !until.IsZero()
+	return b.ExpiresAt
+}
+
+// AnyOutlasts reports whether one of the backups of an environment that was just deleted can still restore it after the given time.
+func AnyOutlasts(all []Backup, until, now time.Time) bool {
+	return slices.ContainsFunc(all, func(b Backup) bool {
+		end := b.EndAfterDeletion(now)
+		return b.Complete() && b.Trigger != triggerRestore && (end.IsZero() || end.After(until))
+	})
 }
 
 // LastBackup returns a one-line summary of an environment's backups. It names the last good backup, and also the newest backup if that one

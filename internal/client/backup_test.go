@@ -165,21 +165,22 @@ func TestEachBackupShowsItsEnd(t *testing.T) {
 	}
 }
 
-func TestDeletedEnvironmentIsRestorableUntilItsLastBackupEnds(t *testing.T) {
+func TestBackupsEndAfterTheirEnvironmentIsDeleted(t *testing.T) {
 	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
-	all, e := backupsWithEachEnd(now), &steading.Environment{ObjectMeta: metav1.ObjectMeta{UID: "uid"}}
+	all, week := backupsWithEachEnd(now), now.AddDate(0, 0, 7)
 	for name, tc := range map[string]struct {
-		backups []Backup
-		until   time.Time
-		ok      bool
+		end      time.Time
+		outlasts bool
 	}{
-		"LastBackup":       {[]Backup{all["Last"], all["UnresolvedSafety"]}, now.AddDate(0, 0, 7), true},
-		"PeriodNotStarted": {[]Backup{all["Last"], all["Scheduled"], all["Obsolete"]}, now.AddDate(0, 0, 30), true},
-		"NoEnd":            {[]Backup{all["Last"], all["Requested"]}, time.Time{}, true},
-		"OnlyASafetyCopy":  {[]Backup{all["UnresolvedSafety"]}, time.Time{}, false},
+		"Last":             {week, false},
+		"Scheduled":        {now.AddDate(0, 0, 30), true},
+		"Obsolete":         {now.AddDate(0, 0, 10), true},
+		"Requested":        {time.Time{}, true},
+		"UnresolvedSafety": {now.AddDate(0, 0, 90), false},
 	} {
-		if until, ok := RestorableUntil(tc.backups, e, now); !until.Equal(tc.until) || ok != tc.ok {
-			t.Errorf("%s: got %s, %t, want %s, %t", name, until, ok, tc.until, tc.ok)
+		end, outlasts := all[name].EndAfterDeletion(now), AnyOutlasts([]Backup{all[name]}, week, now)
+		if !end.Equal(tc.end) || outlasts != tc.outlasts {
+			t.Errorf("%s: got %s, %t, want %s, %t", name, end, outlasts, tc.end, tc.outlasts)
 		}
 	}
 }

@@ -116,21 +116,23 @@ func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environmen
 		terminal.Say(o.Err, "To restore the environment after deletion: "+clone)
 	default:
 		if b, err := o.Caller.NewestBackup(ctx, e.Namespace, e.Name); err == nil {
-			o.printRestorePeriod(ctx, e)
+			o.printRestorePeriod(ctx, e, b)
 			terminal.Sayf(o.Err, "To restore the environment from %s: %s --from %s", b, clone, b.Export)
 		}
 	}
 }
 
-// printRestorePeriod prints until when the deleted environment can be restored. It prints nothing if the backups cannot be listed.
-func (o *Delete) printRestorePeriod(ctx context.Context, e *steading.Environment) {
-	all, err := o.Caller.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
-	switch until, ok := client.RestorableUntil(all, e, time.Now()); {
-	case err != nil, !ok:
-	case until.IsZero():
+// printRestorePeriod prints until when the deleted environment can be restored from its newest backup, and whether an older one lasts longer.
+func (o *Delete) printRestorePeriod(ctx context.Context, e *steading.Environment, newest client.Backup) {
+	now := time.Now()
+	until := newest.EndAfterDeletion(now)
+	if until.IsZero() {
 		terminal.Say(o.Err, "The environment can be restored until an operator deletes its backups.")
-	default:
-		terminal.Sayf(o.Err, "The environment can be restored until %s.", display.Date(until))
+		return
+	}
+	terminal.Sayf(o.Err, "The environment can be restored until %s.", display.Date(until))
+	if all, err := o.Caller.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name); err == nil && client.AnyOutlasts(all, until, now) {
+		terminal.Say(o.Err, "An older backup is kept longer: kubectl steading backups "+trace.Summarize(e).Argument())
 	}
 }
 
