@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -110,6 +112,8 @@ func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environmen
 	clone := "kubectl steading clone " + trace.Summarize(e).Argument() + " " + e.Name
 	switch {
 	case o.IsDryRun():
+	case !o.Wait && !o.SkipBackup && o.printAwaitedBackup(ctx, e):
+		terminal.Say(o.Err, "To restore the environment after deletion: "+clone)
 	case !o.Wait && o.BacksUp(e):
 		// The period of the final backup starts later, when that backup is taken.
 		terminal.Sayf(o.Err, "The environment can be restored until at least %s.", display.Date(time.Now().Add(e.Status.KeepDeleted.Duration())))
@@ -120,6 +124,19 @@ func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environmen
 			terminal.Sayf(o.Err, "To restore the environment from %s: %s --from %s", b, clone, b.Export)
 		}
 	}
+}
+
+// printAwaitedBackup names an unfinished backup that a user has requested, and reports whether there is one.
+func (o *Delete) printAwaitedBackup(ctx context.Context, e *steading.Environment) bool {
+	all, err := o.Caller.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+	i := slices.IndexFunc(all, func(b client.Backup) bool {
+		return !b.Phase.Final() && cmp.Or(b.Trigger, backupv1.TriggerRequest) == backupv1.TriggerRequest
+	})
+	if err != nil || i < 0 {
+		return false
+	}
+	terminal.Sayf(o.Err, "The deletion waits for backup %s.", all[i].Export)
+	return true
 }
 
 // printRestorePeriod prints until when the deleted environment can be restored from its newest backup, and whether an older one lasts longer.
