@@ -295,6 +295,8 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 			note(t.Message)
 			e.state.Exited = true
 			return ""
+		case meta.WasDeleted(&pod):
+			why = "the pod was deleted"
 		default:
 			why = fmt.Sprintf("%s, exit code %d %s", t.Reason, t.ExitCode, t.Message)
 		}
