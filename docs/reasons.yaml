@@ -358,7 +358,7 @@ DeployFailed:
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
   means: The change failed, and the previous version is running.
-  do: Fix the cause in the message. To retry the same change, revert it first. For a preview, run its CI job again. {failedlog}
+  do: Fix the cause in the message. To retry the same change, run `kubectl steading up --force-recreate` for a compose project, or the CI job for a preview. Otherwise revert the change first. {failedlog}
 ImagePull:
   conditions: [ComponentsDeployed, Deployed]
   means: The image cannot be pulled.
@@ -454,7 +454,7 @@ Updating:
 UpdateFailed:
   conditions: [Deployed, Updated]
   means: A newer version failed, and was rolled back. The message reports what happened to the data.
-  do: Publish a fixed version, change the claim, or try again with `kubectl steading update`.
+  do: Deploy a fixed version, or try again with `kubectl steading update`.
 UpdatesUnknown:
   conditions: [Updated]
   means: The registry cannot be queried, or `update` cannot be parsed. The running version is not changed.
@@ -593,7 +593,7 @@ OnSchedule:
 ExportFailed:
   conditions: [BackedUp, DeletionSaved, DeletionBlocked]
   means: The last backup of an environment failed.
-  do: Fix the cause in the message. A completed TenantExport clears the failure in `BackedUp`. The last backup before a deletion is retried, but a backup that a user requested is not.
+  do: Fix the cause in the message, and take a new backup. The last backup before a deletion is retried, but a backup that a user requested is not.
 Exporting:
   conditions: [DeletionSaved]
   class: wait

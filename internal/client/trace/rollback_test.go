@@ -8,7 +8,7 @@ import (
 )
 
 func TestAdviceAfterARollbackNamesALogOnlyIfPodsHaveRun(t *testing.T) {
-	const withLog, withoutLog = "logs acme/web --rolled-back", "run its CI job again."
+	const withLog, withoutLog = "logs acme/web --rolled-back", "revert the change first."
 	const overQuota = "exceeded quota: steading-quota, requested: requests.storage=5Gi"
 	for name, tc := range map[string]struct {
 		rollback *steading.Rollback
