@@ -5,6 +5,7 @@ package claimstatus
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -59,3 +60,11 @@ func Phase[P ~string](claim metav1.Object, reported P) P {
 // StalePrefix starts the status message of an environment whose cluster is unreachable. Do not change it: plugins up to v0.3.0 match it,
 // and the current plugin matches it on platforms that have no status.stale.
 const StalePrefix = "this is as it was seen last"
+
+// AwaitsRoomPhrase is part of the message of a refusal that ends by itself, once other environments run with their lowered sizes.
+const AwaitsRoomPhrase = "waiting for other environments to finish shrinking"
+
+// AwaitsRoom reports whether an environment's refusal ends by itself. Such a refusal has the same reason as a lasting one.
+func AwaitsRoom(status xpv2.ConditionedStatus) bool {
+	return strings.Contains(status.GetCondition(steading.ConditionAdmitted).Message, AwaitsRoomPhrase)
+}

@@ -84,6 +84,8 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	ready := status.GetCondition(xpv2.TypeReady)
 	e, isEnvironment := claim.(*steading.Environment)
 	switch {
+	case claimstatus.AwaitsRoom(status):
+		return Waiting
 	case isEnvironment && isStale(e.Status), slices.ContainsFunc(status.Conditions, breaksClaim):
 		return Broken
 	case awaitsResult(claim), ready.Status != corev1.ConditionTrue, ready.ObservedGeneration != 0 && ready.ObservedGeneration < claim.GetGeneration(),

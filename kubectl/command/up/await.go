@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
@@ -60,7 +61,7 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 		// Print nothing until a service starts, because until then the status still describes the previous version.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
-		ends := runs(c) || c.Failed() && !r.othersFailed(e) || refusesChange(e) || c.BundleRefused()
+		ends := runs(c) || c.Failed() && !r.othersFailed(e) || c.State == trace.Broken && upgradeFailed(e) || isRefused(e) || c.BundleRefused()
 		s, table := terminal.NewScreen(r.Err), terminal.Rows{}
 		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
@@ -140,6 +141,16 @@ func explainFields(e *steading.Environment, cause *trace.Cause) string {
 	default:
 		return ""
 	}
+}
+
+// upgradeFailed reports whether the last change was undone from the backup that was taken before it.
+func upgradeFailed(e *steading.Environment) bool {
+	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUpdateFailed
+}
+
+// isRefused reports whether admission has rejected the last change, and will not admit it by itself.
+func isRefused(e *steading.Environment) bool {
+	return refusesChange(e) && !claimstatus.AwaitsRoom(e.Status.ConditionedStatus)
 }
 
 // refusesChange reports whether admission has rejected the last change, even if the environment keeps running as before.

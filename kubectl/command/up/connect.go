@@ -141,7 +141,7 @@ func (c *connection) await(ctx context.Context) error {
 
 // neverReceives reports whether the sync pod will not start, so that waiting for it is pointless.
 func (c *connection) neverReceives(now *trace.Chain) bool {
-	return refusesChange(c.env) || now.BundleRefused() || c.env.Spec.State != steading.StateRunning || c.env.Status.Rollback != nil && now.Failed()
+	return isRefused(c.env) || now.BundleRefused() || c.env.Spec.State != steading.StateRunning || c.env.Status.Rollback != nil && now.Failed()
 }
 
 // attempt waits for a connection, and runs a sync round. After a failure it reconnects and retries.

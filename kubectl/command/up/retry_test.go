@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 func setFalse(t xpv2.ConditionType, reason xpv2.ConditionReason) func(*steading.Environment) {
@@ -34,5 +35,26 @@ func TestRevertingARefusedChangeAnnouncesNoRestart(t *testing.T) {
 	c.edit(setFalse(steading.ConditionAdmitted, steading.ReasonImageDenied))
 	if out := c.wantExit("up --wait=false", 0, "replaces a change that was not deployed"); strings.Contains(out, "changes and restarts") {
 		t.Errorf("up announces a restart:\n%s", out)
+	}
+}
+
+func TestUpFailsAtOnceAfterAFailedUpgrade(t *testing.T) {
+	c := newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.edit(setFalse(steading.ConditionDeployed, steading.ReasonUpdateFailed))
+	c.wantExit("up", 1, "Correct the cause")
+}
+
+func TestUpWaitsForRoomThatAnotherEnvironmentIsAboutToRelease(t *testing.T) {
+	for message, tc := range map[string]struct{ command, want string }{
+		claimstatus.AwaitsRoomPhrase: {"up --timeout 1s", "timed out"},
+		"the quota is exceeded":      {"up", "Correct the cause"},
+	} {
+		c := newJobsCluster(t)
+		c.want("up", "shop: db seed tests")
+		c.edit(func(e *steading.Environment) {
+			e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionAdmitted, Status: corev1.ConditionFalse, Reason: steading.ReasonOverTenantTotal, Message: message})
+		})
+		c.wantExit(tc.command, 1, tc.want)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 // closed returns a refusal if State.Closed is set, and nil otherwise.
@@ -197,13 +198,24 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		if projected.Cmp(budget[i].Quantity) <= 0 || w.Quantity.Cmp(has[i].Quantity) <= 0 {
 			continue
 		}
-		return refuse(steading.ReasonOverTenantTotal,
+		over := minus(projected, budget[i].Quantity)
+		refusal := refuse(steading.ReasonOverTenantTotal,
 			"the total %s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
 			w.Name, d.Tenant, formatQuantity(projected), formatQuantity(w.Quantity), formatQuantity(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
-			formatQuantity(budget[i].Quantity), formatQuantity(minus(projected, budget[i].Quantity)), d.lower(a, w.Name), w.Name,
+			formatQuantity(budget[i].Quantity), formatQuantity(over), d.lower(a, w.Name), w.Name,
 			usedBy(d.othersOfTenant(a), (*Allocation).Counts, w.Name))
+		return untilShrunk(refusal, w.Name, over, subtract(d.excess, a.Granted.excess()))
 	}
 	return nil
+}
+
+// untilShrunk marks a refusal as temporary if the quota is exceeded only by what other environments keep for a rollback. Storage is
+// excluded, because a volume stays until a user deletes it.
+func untilShrunk(r *v1alpha1.Refusal, name string, over resource.Quantity, kept steading.Resources) *v1alpha1.Refusal {
+	if name != "storage" && over.Cmp(amountOf(kept, name)) <= 0 {
+		r.Message = claimstatus.AwaitsRoomPhrase + ". Until their changes have worked, " + r.Message
+	}
+	return r
 }
 
 // lower returns advice on requesting less of a resource.

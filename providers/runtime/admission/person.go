@@ -34,18 +34,19 @@ func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 	if budget == nil || a.Request.Builder {
 		return nil
 	}
-	sum := want
+	sum, kept := want, steading.Resources{}
 	for _, held := range d.chargedToPerson(a) {
 		if size := held.Counts(); size != nil {
-			sum = sum.Add(*size)
+			sum, kept = sum.Add(*size), kept.Add(held.excess())
 		}
 	}
 	for _, w := range want.Amounts() {
 		projected, most := amountOf(sum, w.Name), amountOf(*budget, w.Name)
 		if projected.Cmp(most) > 0 && w.Quantity.Cmp(amountOf(capsOf(a), w.Name)) > 0 {
-			return refuse(steading.ReasonPersonLimit,
+			refusal := refuse(steading.ReasonPersonLimit,
 				"the total %s of %s would be %s, but the quota per user is %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
 				w.Name, a.Request.Person, formatQuantity(projected), formatQuantity(most), d.lower(a, w.Name), usedBy(d.chargedToPerson(a), (*Allocation).Counts, w.Name))
+			return untilShrunk(refusal, w.Name, minus(projected, most), kept)
 		}
 	}
 	return nil

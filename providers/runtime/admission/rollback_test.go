@@ -1,10 +1,13 @@
 package admission
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 func TestAStartNeedsThePreviousSizeUntilTheNamespaceIsLowered(t *testing.T) {
@@ -17,6 +20,18 @@ func TestAStartNeedsThePreviousSizeUntilTheNamespaceIsLowered(t *testing.T) {
 		h.Settle(*tc.namespace, nil)
 		if !h.full().Equal(*tc.want) {
 			t.Errorf("with a namespace of %s, a start needs %s, want %s", amounts(*tc.namespace), amounts(*h.full()), amounts(*tc.want))
+		}
+	}
+}
+
+func TestARefusalIsTemporaryIfAShrinkingEnvironmentReleasesEnough(t *testing.T) {
+	budget := func(s *State) { s.Quota.Total = sizeOf("160", "64Gi", "1Ti") }
+	for memory, want := range map[string]bool{"32Gi": true, "33Gi": false} {
+		a := asks("a", sized(sizeOf("4", "32Gi", "16Gi"))).holds("platform").reserves(sizeOf("4", "36Gi", "16Gi"))
+		b := asks("b", sized(sizeOf("4", memory, "16Gi"))).at(time.Second)
+		got := Decide(tenant(budget, with(a, b)))[1].Refusal
+		if got == nil || strings.Contains(got.Message, claimstatus.AwaitsRoomPhrase) != want {
+			t.Errorf("%s: got %v, want a refusal that is temporary: %t", memory, got, want)
 		}
 	}
 }
