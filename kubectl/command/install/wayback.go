@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -115,10 +117,19 @@ func (at *cluster) earlierWayBack() *wayBack {
 func (at *cluster) savedTenants() (all []*tenantManifest) {
 	for _, t := range at.tenants {
 		if t.Name != smokeTenant && t.DeletionTimestamp == nil {
-			all = append(all, newTenant(t.Name, t.Spec))
+			saved := newTenant(t.Name, t.Spec)
+			saved.Metadata.Labels, saved.Metadata.Annotations = t.Labels, maps.Clone(t.Annotations)
+			maps.DeleteFunc(saved.Metadata.Annotations, func(key, _ string) bool { return describesInstallation(key) })
+			all = append(all, saved)
 		}
 	}
 	return all
+}
+
+// describesInstallation reports whether a Tenant's annotation holds state that does not apply to the next installation.
+func describesInstallation(annotation string) bool {
+	domain, _, _ := strings.Cut(annotation, "/")
+	return domain == "steading.dev" || strings.HasSuffix(domain, "crossplane.io") || annotation == corev1.LastAppliedConfigAnnotation
 }
 
 func (o *Uninstall) planWayBack(ctx context.Context, at *cluster) (*wayBack, error) {
@@ -249,7 +260,7 @@ func (o *Uninstall) addTenants(ctx context.Context, at *cluster, w *wayBack) err
 	for _, c := range composites {
 		if i := slices.IndexFunc(all, func(t *tenantManifest) bool { return t.Metadata.Name == c.Labels["crossplane.io/claim-name"] }); i >= 0 {
 			predecessors := at.tenant(all[i].Metadata.Name).Annotations[names.AnnotationAdoptFrom]
-			all[i].Metadata.Annotations = map[string]string{names.AnnotationAdoptFrom: bundles.AdoptFrom(string(c.UID), predecessors)}
+			metav1.SetMetaDataAnnotation(&all[i].Metadata, names.AnnotationAdoptFrom, bundles.AdoptFrom(string(c.UID), predecessors))
 		}
 	}
 	manifests, err3 := encodeDocuments(all)
