@@ -10,6 +10,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/apimachinery/pkg/api/equality"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/utils/clock"
@@ -31,6 +32,8 @@ const (
 	// retry is the delay after a failure. It is long, because each attempt reads the whole platform's state.
 	retry   = 5 * time.Minute
 	timeout = 15 * time.Minute
+	// retryMissing is the delay if a Secret is missing. An installation creates the Secrets just after the settings that name them.
+	retryMissing = 10 * time.Second
 )
 
 // Setup adds the controller.
@@ -85,6 +88,9 @@ func (s saver) advance(ctx context.Context, config *v1alpha1.ClusterProviderConf
 	r.status = cmp.Or(config.Status.RecoveryKit.DeepCopy(), &v1alpha1.RecoveryKitStatus{Next: new(metav1.NewTime(r.now))})
 	if err := r.run(ctx); err != nil {
 		r.status.Failure = framework.CleanMessage(err.Error())
+		if kerrors.IsNotFound(err) {
+			return r.status, retryMissing
+		}
 		return r.status, retry
 	}
 	r.status.Failure = ""
