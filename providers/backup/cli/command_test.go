@@ -137,5 +137,5 @@ func TestAKitWorksAfterItsCredentialIsRotated(t *testing.T) {
 	p.prints(t, p.Keys.Recipient(), "public")
 	p.fails(t, "the kit's Secret store: cannot list objects", "list")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", rotated.SecretAccessKey)
-	p.prints(t, "replaced with the credential in AWS_ACCESS_KEY_ID", "list")
+	p.prints(t, "this command uses the credential in AWS_ACCESS_KEY_ID", "list")
 }

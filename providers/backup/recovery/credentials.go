@@ -84,7 +84,7 @@ func (r Renewal) renew(ctx context.Context, destination map[string]any, secret *
 		secret.Object["data"] = c.data
 		err := try()
 		if err == nil {
-			r.Say(fmt.Sprintf("bucket %s rejects the kit's credential, which is replaced with %s", name, c.source))
+			r.Say(fmt.Sprintf("bucket %s rejects the kit's credential, so this command uses %s", name, c.source))
 			return nil
 		}
 		failures = append(failures, fmt.Sprintf("%s: %v", c.source, err))

@@ -50,9 +50,9 @@ func TestRecoveryUsesTheBucketsCurrentCredential(t *testing.T) {
 		"NotRotated": {inKit: "current", platform: "[]", variable: "other"},
 		"FromThePlatform": {
 			inKit: "revoked", platform: backupObjects("backup-keys", "destination: "+bucket("new")) + credentialSecret("new", "current"), variable: "other",
-			want: "replaced with the platform's Secret new",
+			want: "this command uses the platform's Secret new",
 		},
-		"FromTheVariables": {inKit: "revoked", platform: "[]", variable: "current", want: "replaced with the credential in AWS_ACCESS_KEY_ID"},
+		"FromTheVariables": {inKit: "revoked", platform: "[]", variable: "current", want: "this command uses the credential in AWS_ACCESS_KEY_ID"},
 		"AllRejected":      {inKit: "revoked", platform: "[]", variable: "other", want: "the kit's Secret old: cannot list objects in bucket backups"},
 	} {
 		t.Run(name, func(t *testing.T) {

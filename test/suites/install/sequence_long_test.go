@@ -188,7 +188,7 @@ func (s *sequence) recoverWithBucketAndTenant(t *testing.T) {
 	s.run(t, "kubectl patch"+backupConfig+`--type merge -p '{"spec": {"recoveryKit": {"recipients": ["`+s.kitRecipient+`"]}}}'`)
 	s.loseCluster(t)
 	s.run(t, s.credential()+install+" --skip-proof"+s.bucketFlag()+s.flags, "The bucket has recovery kits")
-	s.recoverFromNewestKit(t, "", "replaced with the platform's Secret")
+	s.recoverFromNewestKit(t, "", "this command uses the platform's Secret")
 
 	s.run(t, "kubectl patch"+acmeTenant+`--type merge -p '{"spec": {"owners": null}}'`)
 	s.run(t, "kubectl steading bundles recover --kit kit.age -i kit.key", "left unchanged: spec.owners")
@@ -199,7 +199,7 @@ func (s *sequence) recoverWithBucketAndTenant(t *testing.T) {
 func (s *sequence) recoverWithoutBucket(t *testing.T) {
 	s.loseCluster(t)
 	s.run(t, reinstall+s.flags, "Keep a copy of the keys")
-	s.recoverFromNewestKit(t, s.credential(), "replaced with the credential in AWS_ACCESS_KEY_ID")
+	s.recoverFromNewestKit(t, s.credential(), "this command uses the credential in AWS_ACCESS_KEY_ID")
 	s.run(t, reinstall+" --operator ada"+s.flags) // Apply the chart again, as an upgrade does.
 	s.wantSamePlatform(t)
 	s.backUp(t)
