@@ -279,6 +279,11 @@ func TestSixFailedRunnersCauseABackoff(t *testing.T) {
 	}
 	w.poll()
 	i := w.have(1)[0]
+	w.clock.Step(statusInterval)
+	w.reconcile()
+	if got := strings.Join(w.get().Status.AtProvider.Reasons, "\n"); !strings.Contains(got, "trying again") || !strings.Contains(got, "StartupTimeout") {
+		t.Errorf("during the next attempt, the reasons are %q", got)
+	}
 	w.judge(&i, forgejov1.RunnerConsumed)
 	w.reconcile()
 	if o := w.get().Status.AtProvider; o.ConsecutiveFailures != 0 || o.NextTryTime != nil {

@@ -111,8 +111,10 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	s.Namespaces = p.namespaces()
 	if p.state.Listing != nil {
 		o.Waiting, o.Reasons = int32s(p.decision.Waiting), reasons(p.state, p.decision, p.unserved)
-		if trouble := p.cacheTrouble(); trouble != "" && len(o.Reasons) < maxReasons {
-			o.Reasons = append(o.Reasons, trouble)
+		for _, trouble := range []string{p.retryReason(), p.cacheTrouble()} {
+			if trouble != "" && len(o.Reasons) < maxReasons {
+				o.Reasons = append(o.Reasons, trouble)
+			}
 		}
 	}
 	p.gauge()
@@ -171,6 +173,16 @@ func (p *reconciliation) madeCondition(watched xpv2.Condition, failed error, end
 	default:
 		return condition(steading.ConditionRunnersMade, true, steading.ReasonMaking, cleanupErr)
 	}
+}
+
+// retryReason keeps the cause of a back-off visible while the next runners start, until one of them has connected.
+func (p *reconciliation) retryReason() string {
+	live := slices.DeleteFunc(slices.Clone(p.state.Instances), func(i forgejov1.RunnerInstance) bool { return hasResult(&i) })
+	connected := func(i forgejov1.RunnerInstance) bool { return i.Status.AtProvider.OnlineTime != nil }
+	if p.backoff.Failures == 0 || p.state.Gate != nil || len(live) == 0 || slices.ContainsFunc(live, connected) {
+		return ""
+	}
+	return "trying again, since " + tries(p.backoff.Failures) + " failed without a job" + lastFailure(p.memory.recent)
 }
 
 // lastFailure describes the most recent failure, as a suffix for a message.
