@@ -345,7 +345,7 @@ AddressRefused:
 WrongAnswer:
   conditions: [DeletionBlocked, Exposed, QueueWatched, Reachable]
   means: The server is not the expected one, responds with a redirect, does not use TLS, or sends too much data.
-  do: Check the server's URL and any proxy.
+  do: Check the server's URL and any proxy. If a runner pool's organization or repository was renamed, correct the pool's `scope`.
 RollingOut:
   conditions: [ComponentsDeployed, Deployed]
   class: wait
