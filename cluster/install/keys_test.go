@@ -65,7 +65,7 @@ func keyGroups() map[string]keyGroup {
 			on:   []string{"Namespace.v1 foreign"}, may: []user{operator}, mayNot: []user{owner},
 		},
 		"on objects in the platform's namespaces and those of runners, by the platform": {
-			keys: `cache-inputs context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
+			keys: `cache-inputs chart-features context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
 				runner runner-cache contexts.steading.dev/ forgejo.steading.dev/counted forgejo.steading.dev/made-at forgejo.steading.dev/task
 				gate.steading.dev/held
 				gate.steading.dev/held-by- gate.steading.dev/spent gate.steading.dev/used gate.steading.dev/wake
@@ -131,7 +131,7 @@ var ownKey = regexp.MustCompile(`^"([a-z]+\.)*steading\.dev/[a-z.-]*"$`)
 func scanSources(t *testing.T, visit func(file, text string)) {
 	t.Helper()
 	root := os.DirFS("../..")
-	for _, folder := range []string{"apis", "functions", "gate", "providers"} {
+	for _, folder := range []string{"apis", "functions", "gate", "internal/chartfeatures", "providers"} {
 		err := fs.WalkDir(root, folder, func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
 				return err

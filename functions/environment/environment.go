@@ -94,6 +94,7 @@ func (c *composition) compose() (err error) {
 		Version:     c.workspace.Version(),
 		Power:       power.Claimed(e),
 		Workspace:   c.workspace.Request(),
+		Features:    c.workspace.Features(),
 		Components:  release.RequestComponents(e),
 		Schedule:    schedule.Request(e),
 		ClusterOnly: machine.ClusterOnly(e),

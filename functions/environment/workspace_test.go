@@ -11,6 +11,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 func ofImage(image string, ports ...steading.Port) steading.EnvironmentSpec {
@@ -55,6 +56,29 @@ func TestAnImageNeedsNoVersion(t *testing.T) {
 		}
 	}
 	runningImage(t).want(steading.EnvironmentRunning, true, placement, boundary, release)
+}
+
+func TestPlacementListsEveryChartFeatureAndRequestsTheNewest(t *testing.T) {
+	spec := ofImage("node:22")
+	if got := begin(t, spec).request().Workspace.Feature; got != "" {
+		t.Errorf("a plain runtime requests the feature %q, want the default", got)
+	}
+	spec.Runtime.Init = new(true)
+	spec.Runtime.DockerResolver = true
+	l := begin(t, spec)
+	if got := l.request().Workspace.Feature; got != runtimev1.FeatureDockerResolver {
+		t.Errorf("the request names the feature %q, want the newest", got)
+	}
+	desired := l.out.Children[placement].Object
+	kept, err := compose.Keep(desired)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, p := range map[string]metav1.Object{"desired": desired, "kept": kept} {
+		if got, want := p.GetAnnotations()[chartfeatures.Annotation], "workspace,docker-like,docker-resolver"; got != want {
+			t.Errorf("the %s Placement lists %q, want %q", name, got, want)
+		}
+	}
 }
 
 func TestRuntimeWithoutAnImageReportsNothingToRun(t *testing.T) {

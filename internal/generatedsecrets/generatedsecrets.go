@@ -14,6 +14,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 const (
@@ -48,6 +50,11 @@ func In(texts ...string) (variables []string) {
 func InFields(objects ...any) []string {
 	text, _ := json.Marshal(objects) //nolint:errchkjson // An API type always encodes as JSON.
 	return In(string(text))
+}
+
+// InContainer is like [In] for the fields of a container in which references are replaced.
+func InContainer(c steading.Container) []string {
+	return InFields(c.Env, c.Command, c.Args, c.Ready, c.Files, c.PostStart, c.PreStop)
 }
 
 // InData is like [In] for the data of Secrets.

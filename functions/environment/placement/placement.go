@@ -13,6 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/observed"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 // Parts are the parts of the admission request that other packages compute.
@@ -20,6 +21,7 @@ type Parts struct {
 	Version     string
 	Power       steading.Power
 	Workspace   *runtimev1.WorkspaceRequest
+	Features    []runtimev1.ChartFeature
 	Components  []runtimev1.ComponentRequest
 	Schedule    *runtimev1.ScheduleRequest
 	ClusterOnly []string
@@ -54,6 +56,7 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 		ObjectMeta: e.ChildMeta(),
 		Spec:       runtimev1.PlacementSpec{ForProvider: runtimev1.PlacementParameters{Identity: e.ID, Claim: e.Claim, Request: request}},
 	}
+	chartfeatures.Record(desired, parts.Features)
 	return e.Add(out, observed.ChildPlacement, desired, e.Placement, e.Refusal() == nil)
 }
 

@@ -3,8 +3,6 @@ package workspace
 import (
 	"cmp"
 	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -12,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 // maxProblems limits the number of problems in a refusal, to keep it readable.
@@ -31,40 +30,15 @@ func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 			request.Home = r.Home.Size
 		}
 	}
-	switch {
-	case slices.ContainsFunc(spec.Containers(), func(c steading.Container) bool { return c.DockerResolver }):
-		request.Feature = runtimev1.FeatureDockerResolver
-	case slices.ContainsFunc(spec.Containers(), func(c steading.Container) bool { return len(c.Ulimits) > 0 }):
-		request.Feature = runtimev1.FeatureUlimits
-	case slices.ContainsFunc(spec.Containers(), steading.Container.HasLifecycleHooks):
-		request.Feature = runtimev1.FeatureLifecycleHooks
-	case slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Retries != nil }):
-		request.Feature = runtimev1.FeatureRetries
-	case slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return len(s.UnsetEnv) > 0 }):
-		request.Feature = runtimev1.FeatureUnsetEnv
-	case spec.Builder != nil:
-		request.Feature = runtimev1.FeatureComposeLike
-	case slices.ContainsFunc(spec.Containers(), runtimev1.NeedsWorkloads), steading.SyncedVolume(spec.Volumes) != nil:
-		request.Feature = runtimev1.FeatureWorkloads
-	case request.Services != nil:
-		request.Feature = runtimev1.FeatureServices
-	case needsDockerLike(spec):
-		request.Feature = runtimev1.FeatureDockerLike
+	// The first feature of every workspace is the field's default.
+	if used := w.Features(); len(used) > 1 {
+		request.Feature = used[len(used)-1]
 	}
 	return request
 }
 
-// needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 do not support.
-func needsDockerLike(spec steading.EnvironmentSpec) bool {
-	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil || len(r.Setup) > 0) {
-		return true
-	}
-	r := spec.Repository
-	return r != nil && !plainURL.MatchString(r.URL)
-}
-
-// plainURL matches the only form of repository URL that runtime charts before 0.3.0 support.
-var plainURL = regexp.MustCompile(`^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9_.~%+-]+)*/[A-Za-z0-9_][A-Za-z0-9_.-]*$`)
+// Features returns the runtime chart's features that the workspace needs, oldest first.
+func (w Workspace) Features() []runtimev1.ChartFeature { return chartfeatures.UsedBy(w.env.Spec) }
 
 // requestServices returns the services' part of the admission request, or nil.
 func requestServices(spec steading.EnvironmentSpec, tenant string) *runtimev1.ServicesRequest {

@@ -9,31 +9,20 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// features maps each chart feature to the Environment settings that require the feature, and to the runtime chart version that introduced
-// it. Refusal messages use both values.
-var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
-	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
-	v1alpha1.FeatureServices:   {"spec.services and spec.volumes", "0.3.0"},
-	v1alpha1.FeatureDockerLike: {"the fields setup, ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
-	v1alpha1.FeatureWorkloads: {
-		"the fields hostname, extraHosts, spec.runtime.user, spec.runtime.files, spec.runtime.env[].from, spec.services[].setup and spec.services[].extendedResources", "0.4.0",
-	},
-	v1alpha1.FeatureLifecycleHooks: {"postStart and preStop", "0.6.0"},
-	v1alpha1.FeatureRetries:        {"spec.services[].retries", "0.6.0"},
-	v1alpha1.FeatureUnsetEnv:       {"spec.services[].unsetEnv", "0.6.0"},
-	v1alpha1.FeatureUlimits:        {"ulimits", "0.7.0"},
-	v1alpha1.FeatureDockerResolver: {"dockerResolver", "0.7.0"},
-}
-
-// missingFeature returns a feature that the applicant needs and the configured chart does not support, or "".
-func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
-	if f := cmp.Or(a.requestedWorkspace().Feature, v1alpha1.FeatureWorkspace); a.needsWorkspace() && !slices.Contains(s.ChartFeatures, f) {
-		return f
+// missingFeatures returns the features that the applicant needs and the configured chart does not support, oldest first.
+func (s *State) missingFeatures(a Applicant) []v1alpha1.ChartFeature {
+	if !a.needsWorkspace() {
+		return nil
 	}
-	return ""
+	needed := slices.Clone(a.Features)
+	if len(needed) == 0 {
+		needed = append(needed, cmp.Or(a.requestedWorkspace().Feature, v1alpha1.FeatureWorkspace))
+	}
+	return slices.DeleteFunc(needed, func(f v1alpha1.ChartFeature) bool { return slices.Contains(s.ChartFeatures, f) })
 }
 
 // keepsChart reports whether the new grant g leaves the runtime unchanged. In that case the pinned chart is retained, because a different
@@ -42,20 +31,24 @@ func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
 	return a.Placed() && a.Granted.Grant.Chart != nil && a.sameRuntime(g)
 }
 
+// alreadyRunsOn reports whether the requested workspace is already granted with the chart. Releases up to v0.8.0 checked only a claim's
+// newest feature, so such a chart may not list the others. Refusing a new size or version would not add them.
+func (a Applicant) alreadyRunsOn(chart v1alpha1.Chart) bool {
+	return a.Placed() && a.Granted.Grant.Chart != nil && a.Granted.Grant.Chart.Digest == chart.Digest && !a.workspacePending()
+}
+
 // chartFeatures rejects settings that the configured chart does not support.
 func (d *decider) chartFeatures(a Applicant, v *evaluation) *v1alpha1.Refusal {
-	missing, sized := d.missingFeature(a), v.grant
+	missing, sized := d.missingFeatures(a), v.grant
 	sized.Caps = new(d.size(a))
-	if missing == "" || d.Chart == nil || a.keepsChart(sized) {
+	if len(missing) == 0 || d.Chart == nil || a.keepsChart(sized) || a.alreadyRunsOn(*d.Chart) {
 		return nil
 	}
-	f, known := features[missing]
-	if !known {
-		f.settings, f.since = "the feature "+string(missing), "the version of this release"
-	}
+	newest := chartfeatures.Describe(missing[len(missing)-1]) // Its version also has the older features.
 	return refuse(steading.ReasonChartNotResolved,
-		"runtime chart %s does not support %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later",
-		d.Chart.Version, f.settings, f.since)
+		"runtime chart %s does not support %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later, "+
+			"or to use a chart whose annotation %s includes %s",
+		d.Chart.Version, newest.Settings, newest.Since, v1alpha1.AnnotationSupports, chartfeatures.Format(missing))
 }
 
 // chart pins the runtime's version and chart in the grant.
@@ -81,7 +74,7 @@ func (d *decider) chart(a Applicant, v *evaluation) *v1alpha1.Refusal {
 // While the registry is down, State.Chart is either nil or a chart in the provider's cache. If it is nil, the pinned chart is retained.
 func (s *State) takesNewerChart(a Applicant) bool {
 	g := a.Granted.Grant
-	if s.Chart == nil || g.Chart == nil || g.Workspace == nil || a.workspacePending() || s.missingFeature(a) != "" {
+	if s.Chart == nil || g.Chart == nil || g.Workspace == nil || a.workspacePending() || len(s.missingFeatures(a)) > 0 {
 		return false
 	}
 	// The upgrade does not change the runtime's share of the granted size, so the new chart's docker sidecar must fit into the remainder.

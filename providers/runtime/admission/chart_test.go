@@ -7,6 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 func configured(version string, supports ...v1alpha1.ChartFeature) func(*State) {
@@ -73,6 +74,65 @@ func TestWhichChartAnEnvironmentHas(t *testing.T) {
 		refusal := cmp.Or(d.Refusal, &v1alpha1.Refusal{}).Message
 		if have := d.Granted.Grant.Chart.Version; have != tc.want || d.Undecided || !strings.Contains(refusal, tc.refusal) || (refusal == "") != (tc.refusal == "") {
 			t.Errorf("%s: chart %s, undecided %t, refusal %q; want %s and %q", name, have, d.Undecided, refusal, tc.want, tc.refusal)
+		}
+	}
+}
+
+// needing returns the applicant with a workspace that needs the features, as the function requests it.
+func (a Applicant) needing(features string) Applicant {
+	a.Features = chartfeatures.Parse(features)
+	a.Request.Workspace = &v1alpha1.WorkspaceRequest{Digest: features, Image: "node", Feature: a.Features[len(a.Features)-1]}
+	return a
+}
+
+// withoutFeatureList returns the applicant as a function up to v0.8.0 requests it.
+func (a Applicant) withoutFeatureList() Applicant {
+	a.Features = nil
+	return a
+}
+
+func TestEveryFeatureOfAClaimIsChecked(t *testing.T) {
+	const both = "workspace,retries,ulimits"
+	chart := func(version, features string) func(*State) {
+		return configured(version, chartfeatures.Parse(features)...)
+	}
+	own, nextOwn, complete := chart("1.0.0", "workspace,ulimits"), chart("1.1.0", "workspace,ulimits"), chart("1.2.0", both)
+	fresh := asks("dev", noSize).needing(both)
+	running := fresh.withoutFeatureList().grantedWith(own).needing(both)
+	newVersion := func(r *v1alpha1.Request) { r.Version = "9.9.9" }
+	const withoutRetries = "does not support spec.services[].retries: ask the operator to set runtimeChart.version of the ClusterProviderConfig " +
+		"to 0.6.0 or later, or to use a chart whose annotation steading.dev/supports includes retries"
+	for name, tc := range map[string]struct {
+		dev           Applicant
+		config        func(*State)
+		want, refusal string
+	}{
+		"AllSupported":        {dev: fresh, config: complete, want: "1.2.0"},
+		"OlderFeatureMissing": {dev: fresh, config: own, refusal: withoutRetries},
+		"SeveralMissing": {
+			dev: fresh, config: oldChart,
+			refusal: "to 0.7.0 or later, or to use a chart whose annotation steading.dev/supports includes retries,ulimits",
+		},
+		"GeneratedSecrets":       {dev: fresh.needing("workspace,compose-like"), config: oldChart, refusal: "ClusterProviderConfig to 0.5.0 or later"},
+		"FeatureOfANewerRelease": {dev: fresh.needing("workspace,future"), config: complete, refusal: "does not support the feature future"},
+		"EarlierFunction":        {dev: fresh.withoutFeatureList(), config: oldChart, refusal: "ClusterProviderConfig to 0.7.0 or later"},
+
+		"RunningClaimIsNotRefused":        {dev: running, config: own, want: "1.0.0"},
+		"RunningClaimChangesItsVersion":   {dev: running.now(newVersion), config: own, want: "1.0.0"},
+		"RunningClaimChangesItsWorkspace": {dev: running.needing("workspace,retries"), config: own, want: "1.0.0", refusal: withoutRetries},
+		"RunningClaimWouldChangeItsChart": {dev: running.now(newVersion), config: nextOwn, want: "1.0.0", refusal: withoutRetries},
+		"StoppedClaimKeepsItsChart":       {dev: running.now(stopped).down(), config: nextOwn, want: "1.0.0"},
+		"StoppedClaimTakesACompleteChart": {dev: running.now(stopped).down(), config: complete, want: "1.2.0"},
+	} {
+		s := tenant(tc.config, with(tc.dev))
+		s.StopAndStart()
+		d := Decide(s)[0]
+		granted, refusal := "", cmp.Or(d.Refusal, &v1alpha1.Refusal{}).Message
+		if d.Granted != nil {
+			granted = d.Granted.Grant.Chart.Version
+		}
+		if granted != tc.want || d.Undecided || !strings.Contains(refusal, tc.refusal) || (refusal == "") != (tc.refusal == "") {
+			t.Errorf("%s: chart %q, undecided %t, refusal %q; want %q and %q", name, granted, d.Undecided, refusal, tc.want, tc.refusal)
 		}
 	}
 }

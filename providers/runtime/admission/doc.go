@@ -12,7 +12,7 @@
 //  2. The Context is usable, and offers the class.
 //  3. The tenant may have another environment.
 //  4. The tenant may use docker.
-//  5. The runtime chart has the required features.
+//  5. The runtime chart has every feature that the claim needs.
 //  6. The image, the home volume, the services and the components are valid.
 //  7. Each amount is at least its minimum, and within perEnvironment and total.
 //  8. The extended resources fit.

@@ -87,6 +87,9 @@ type Applicant struct {
 	// Claimed is the creation time of the claim. Older claims are decided first.
 	Claimed time.Time
 	Request v1alpha1.Request
+	// Features are the runtime chart's features that the request needs, oldest first. Functions up to v0.8.0 report none, and name only
+	// the newest feature in the request.
+	Features []v1alpha1.ChartFeature
 	// Leaving is true if the environment is being deleted or has expired. Such an environment gets no new grant. Its allocation counts
 	// towards resource totals and its context's capacity, but not towards the quota's maxEnvironments.
 	Leaving bool

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
@@ -31,13 +32,7 @@ func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	if !declared {
 		return undeclaredFeatures(archive)
 	}
-	var features []v1alpha1.ChartFeature
-	for name := range strings.SplitSeq(list, ",") {
-		if name = strings.TrimSpace(name); name != "" {
-			features = append(features, v1alpha1.ChartFeature(name))
-		}
-	}
-	return features, nil
+	return chartfeatures.Parse(list), nil
 }
 
 // undeclaredFeatures returns the features of runtime chart versions 0.1.0 and 0.2.0, which have no annotation that lists them. It

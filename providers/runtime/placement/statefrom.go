@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/allowlist"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
@@ -156,6 +157,7 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 			Environment: fp.Identity.Environment,
 			Claimed:     at,
 			Request:     fp.Request,
+			Features:    chartfeatures.Recorded(pl),
 			Leaving:     meta.WasDeleted(pl) || expired(pl),
 			Paused:      meta.IsPaused(pl),
 			Granted:     granted[pl.UID],

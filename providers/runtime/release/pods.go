@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/legacychart"
@@ -27,7 +28,8 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 		return nil, err
 	}
 	if len(e.settings.generated) > 0 && p.Power != steading.PowerStopped && !slices.Contains(features, v1alpha1.FeatureComposeLike) {
-		return nil, unusable("generated secrets need runtime chart 0.5.0 or later: have the operator raise runtimeChart.version")
+		return nil, unusable("generated secrets need runtime chart %s or later: have the operator raise runtimeChart.version",
+			chartfeatures.Describe(v1alpha1.FeatureComposeLike).Since)
 	}
 	in, err := e.podInput(ctx, p, image)
 	if err != nil {

@@ -9,8 +9,7 @@ import (
 
 // GeneratedSecretsOf returns the variables of the generated secrets that a container or its settings refer to.
 func GeneratedSecretsOf(c steading.Container, s Settings) []string {
-	inClaim := generatedsecrets.InFields(c.Env, c.Command, c.Args, c.Ready, c.Files, c.PostStart, c.PreStop)
-	return distinct(slices.Concat(inClaim, generatedsecrets.InData(s.Variables, s.Files)))
+	return distinct(slices.Concat(generatedsecrets.InContainer(c), generatedsecrets.InData(s.Variables, s.Files)))
 }
 
 // resolveGeneratedSecrets passes generated secrets through the container's Secret, so that the pod spec contains no value. References in
