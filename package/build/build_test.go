@@ -78,7 +78,7 @@ func TestOtherSourcesMakeOtherDigests(t *testing.T) {
 		"Template": {"only the chart", map[string]string{"package/charts/runtime/templates/it.yaml": "kind: Other\n"}, []string{"charts/runtime"}},
 		"CRD":      {"only the package that has it", map[string]string{"package/provider-test/crds/things.yaml": crd + "  labels: {a: b}\n"}, []string{"provider-test"}},
 		"Readme":   {"only the package that it describes", map[string]string{"package/provider-test/README.md": "# Other\n"}, []string{"provider-test"}},
-		"Example":  {"only the package that it shows", map[string]string{"cluster/examples/10.yaml": "# Other\nkind: Tenant\n"}, []string{"configuration-test"}},
+		"Example":  {"only the package that it shows", map[string]string{"package/configuration-test/examples/10.yaml": "# Other\nkind: Tenant\n"}, []string{"configuration-test"}},
 		"Install":  {"only the chart of what is installed", map[string]string{"cluster/install/templates/it.yaml": "kind: It\n"}, []string{"charts/steading"}},
 		"NoChart":  {"nothing: the chart leaves Go files out", map[string]string{"cluster/install/doc.go": "package other\n"}, nil},
 		"Comment":  {"nothing that anybody reads", map[string]string{"package/provider-test/crds/things.yaml": "# Generated.\n" + crd}, nil},

@@ -46,13 +46,8 @@ func (m metadata) command() string {
 	return ""
 }
 
-// examples returns the folder of the package's examples. A Configuration uses the example claims.
-func (m metadata) examples() string {
-	if m.kind == pkgmetav1.ConfigurationKind {
-		return path.Join("cluster", "examples")
-	}
-	return path.Join("package", m.name(), "examples")
-}
+// examples returns the folder of the package's examples.
+func (m metadata) examples() string { return path.Join("package", m.name(), "examples") }
 
 // contents returns the folders with a package's objects, and the kinds that Crossplane allows in it.
 func (m metadata) contents() (dirs []string, kinds []schema.GroupKind) {

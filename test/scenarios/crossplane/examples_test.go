@@ -32,7 +32,7 @@ var placeholders = strings.NewReplacer("${EDGE_ADDRESS}", "203.0.113.7:6443", "$
 func examples(t *testing.T) []string {
 	t.Helper()
 	var all []string
-	for _, pattern := range []string{"cluster/examples/*.yaml", "docs/examples/*.yaml", "package/provider-*/examples/*.yaml"} {
+	for _, pattern := range []string{"cluster/examples/*.yaml", "docs/examples/*.yaml", "package/*/examples/*.yaml"} {
 		for _, path := range glob(t, pattern) {
 			objects, err := local.ReadObjects(path)
 			if err != nil {

@@ -8,10 +8,12 @@ import (
 	"testing"
 )
 
-// TestObjectStoreIsRepairedAndTriedFromAPod covers the parts of install that need a real kubelet and real volume controllers.
+// TestObjectStoreIsRepairedAndTriedFromAPod covers the parts of install that need a real kubelet and real volume controllers. It
+// also runs the Configuration package's examples on that installation.
 func TestObjectStoreIsRepairedAndTriedFromAPod(t *testing.T) {
 	const again = "kubectl steading install --yes --skip-proof"
 	c := newCluster(t)
+	c.flags += allowDockerHub
 	c.run(t, again+c.flags, "is ready")
 
 	t.Run("DeletedClaimKeepsItsVolume", func(t *testing.T) {
@@ -35,4 +37,6 @@ export AWS_ACCESS_KEY_ID=$(entry accessKeyID) AWS_SECRET_ACCESS_KEY=$(entry secr
 		c.run(t, shell+again+c.flags, "Nothing was changed", "was not tried")
 		c.run(t, "kubectl wait -n crossplane-system pods -l app.kubernetes.io/name=steading-bucket-test --for=delete --timeout=2m")
 	})
+
+	t.Run("PackageExamplesRun", c.wantPackageExamplesToRun)
 }
