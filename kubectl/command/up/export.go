@@ -67,6 +67,10 @@ func (o *Export) Run(ctx context.Context) error {
 			return err
 		}
 	}
+	// Without spec.state, no correction is postponed, so the record is not needed. A file that has it keeps it, to stay up to date.
+	if plan.claim.Spec.State == "" && (committed.claim == nil || !recordsCorrected(committed.claim)) {
+		omitCorrected(plan.claim)
+	}
 	return o.save(committed, newGitManifest(plan.claim, split))
 }
 

@@ -262,6 +262,38 @@ func TestManifestKeepsTheSettingsThatUpRemembers(t *testing.T) {
 	}
 }
 
+func TestManifestRecordsCorrectionsOnlyIfItSetsTheState(t *testing.T) {
+	c := newCheckout(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x}}}"})
+	c.wantExit("up", 0)
+	c.wantExit(writeManifest, 0, "takes its settings from the environment")
+	c.wantExit(checkManifest, 0, "is up to date")
+	c.write(map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, ulimits: {core: 0}}}}"})
+	c.wantExit(writeManifest, 0)
+	text, e, _ := c.manifest()
+	if strings.Contains(text, "has07") || len(e.Spec.Services[0].Ulimits) != 1 {
+		t.Errorf("want the new ulimits, and no record of corrections:\n%s", text)
+	}
+
+	c.write(map[string]string{manifestFile: strings.Replace(text, "\nspec:\n", "\nspec:\n  state: Running\n", 1)})
+	c.wantExit(writeManifest, 0)
+	if text, _, _ := c.manifest(); !strings.Contains(text, `"has07":true`) {
+		t.Errorf("a manifest with spec.state has no record of corrections:\n%s", text)
+	}
+}
+
+func TestManifestThatRecordsCorrectionsStaysUpToDate(t *testing.T) {
+	c := newCheckout(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, ulimits: {core: 0}}, db: {image: z}}}"})
+	c.wantExit(writeManifest, 0)
+	text, _, _ := c.manifest()
+	// v0.7.0 and v0.8.0 wrote the key for each service.
+	c.write(map[string]string{manifestFile: strings.ReplaceAll(text, `{"files":["compose.yaml"]}`, `{"files":["compose.yaml"],"has07":true}`)})
+	c.wantExit(checkManifest, 0, "is up to date")
+	c.wantExit(writeManifest+" --memory 3Gi", 0, "Wrote")
+	if text, _, _ := c.manifest(); strings.Count(text, `"has07":true`) != 2 {
+		t.Errorf("the rewritten manifest has lost a record of corrections:\n%s", text)
+	}
+}
+
 func TestManifestCheckKeepsBuiltAndGivenImages(t *testing.T) {
 	c := newCheckout(t, map[string]string{
 		"Dockerfile":   "FROM a",

@@ -86,7 +86,7 @@ func (s source) postponable() []corrections {
 	switch {
 	case len(s.Files) == 0, s.Postponed:
 		return []corrections{correctionsOf07, allCorrections}
-	case !s.Has07:
+	case !s.Corrected:
 		return []corrections{correctionsOf07}
 	default:
 		return nil

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"path/filepath"
+	"slices"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -21,8 +22,11 @@ type source struct {
 	BaseImage string `json:"baseImage,omitempty"`
 	// Postponed is true while one of [correctionsOf06] is omitted from the claim to avoid a restart.
 	Postponed bool `json:"postponed,omitempty"`
-	// Has07 is true if none of [correctionsOf07] is omitted from the claim. Earlier releases do not set it.
-	Has07 bool `json:"has07,omitempty"`
+	// Corrected is true if none of [correctionsOf07] is omitted from the claim. Releases before v0.7.0 do not set it.
+	//
+	// Committed manifests contain the key, so it must not change. For further corrections, add one integer, revision, instead of a key per
+	// release. Keep reading and writing both booleans, because released plugins drop unknown keys.
+	Corrected bool `json:"has07,omitempty"`
 
 	compose.SecretUse
 }
@@ -52,7 +56,7 @@ func (pl *planner) recordSources(p *deployPlan) {
 			claimed, translated := containerOf(e, name).Service, containerIn(stack, name).Service
 			all[name] = source{
 				Files: filesOf(pl.project), ImageGiven: pl.isImageGiven(written), BaseImage: baseImageOf(pl.project, written),
-				Postponed: correctionsOf06.areMissing(claimed, translated), Has07: !correctionsOf07.areMissing(claimed, translated),
+				Postponed: correctionsOf06.areMissing(claimed, translated), Corrected: !correctionsOf07.areMissing(claimed, translated),
 			}
 		}
 	}
@@ -63,6 +67,21 @@ func (pl *planner) recordSources(p *deployPlan) {
 func setSources(e *steading.Environment, all map[string]source) {
 	text, _ := json.Marshal(all) //nolint:errchkjson // The records contain only strings and booleans.
 	e.Annotations[names.AnnotationComposeSources] = string(text)
+}
+
+// recordsCorrected reports whether a claim has a record with [source.Corrected].
+func recordsCorrected(e *steading.Environment) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(sourcesOf(e))), func(s source) bool { return s.Corrected })
+}
+
+// omitCorrected removes [source.Corrected] from all records of a claim.
+func omitCorrected(e *steading.Environment) {
+	all := sourcesOf(e)
+	for name, record := range all {
+		record.Corrected = false
+		all[name] = record
+	}
+	setSources(e, all)
 }
 
 // volumeNamesOf returns the recorded name of each volume of the compose file, by its key.
