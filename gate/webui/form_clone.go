@@ -8,8 +8,6 @@ import (
 	"net/url"
 	"path"
 
-	"github.com/steading-dev/steading/apis/backup/answer"
-	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 )
@@ -80,10 +78,8 @@ func cloneBackup(ctx context.Context, c *client.Client, f *form) error {
 	if err := checkNew(ctx, c, e); err != nil {
 		return err
 	}
-	// A member can list backups that they may not read. Only provider-backup can decide that, so request the backup's contents.
-	if e.Spec.From.Requester != nil {
-		contents := backupv1.BundleRequestSpec{Type: backupv1.RequestList, From: *e.Spec.From}
-		if err := c.RequestBundle(ctx, f.Environment, contents, io.Discard, func(answer.Answer) error { return nil }); err != nil {
+	if e.Spec.From.Requester != nil { // A member can list backups that they may not read.
+		if err := c.CheckBackupAccess(ctx, f.Environment, *e.Spec.From); err != nil {
 			return err
 		}
 	}

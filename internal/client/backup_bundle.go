@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"filippo.io/age"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -49,4 +50,18 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 		return fmt.Errorf("cannot read the platform's response: %w", err)
 	}
 	return use(a)
+}
+
+// absentComponent names a component that backups do not have.
+const absentComponent = "steading-access-check"
+
+// CheckBackupAccess returns an error if the caller may not read a backup. Only provider-backup can decide that. The request lists a
+// component that does not exist, so that the provider opens the backup but reads no volume, whichever volumes the backup has.
+func (c *Client) CheckBackupAccess(ctx context.Context, e *steading.Environment, from steading.BackupSource) error {
+	spec := backupv1.BundleRequestSpec{Type: backupv1.RequestList, From: from, Selection: backupv1.Selection{Component: absentComponent}}
+	err := c.RequestBundle(ctx, e, spec, io.Discard, func(answer.Answer) error { return nil })
+	if err != nil && strings.Contains(err.Error(), "component "+absentComponent) {
+		return nil
+	}
+	return err
 }

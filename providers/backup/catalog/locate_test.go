@@ -3,6 +3,7 @@ package catalog
 import (
 	"errors"
 	"io/fs"
+	"strings"
 	"testing"
 	"unicode/utf8"
 
@@ -53,4 +54,11 @@ func FuzzSelectedPathsStayInsideTheVolume(f *testing.F) {
 			}
 		}
 	})
+}
+
+// The web UI recognizes this error by the component's name, when it checks whether a member may read a backup.
+func TestAnUnknownComponentIsNamedInTheError(t *testing.T) {
+	if _, err := volumeOf(bundle.Manifest{}, v1alpha1.Selection{Component: "absent"}); err == nil || !strings.Contains(err.Error(), "component absent") {
+		t.Errorf("got %v", err)
+	}
 }
