@@ -98,7 +98,8 @@ func TestEveryFeatureOfAClaimIsChecked(t *testing.T) {
 	}
 	own, nextOwn, complete := chart("1.0.0", "workspace,ulimits"), chart("1.1.0", "workspace,ulimits"), chart("1.2.0", both)
 	fresh := asks("dev", noSize).needing(both)
-	running := fresh.withoutFeatureList().grantedWith(own).needing(both)
+	// Each case needs its own allocation, because StopAndStart changes it.
+	running := func() Applicant { return fresh.withoutFeatureList().grantedWith(own).needing(both) }
 	newVersion := func(r *v1alpha1.Request) { r.Version = "9.9.9" }
 	const withoutRetries = "does not support spec.services[].retries: ask the operator to set runtimeChart.version of the ClusterProviderConfig " +
 		"to 0.6.0 or later, or to use a chart whose annotation steading.dev/supports includes retries"
@@ -117,12 +118,12 @@ func TestEveryFeatureOfAClaimIsChecked(t *testing.T) {
 		"FeatureOfANewerRelease": {dev: fresh.needing("workspace,future"), config: complete, refusal: "does not support the feature future"},
 		"EarlierFunction":        {dev: fresh.withoutFeatureList(), config: oldChart, refusal: "ClusterProviderConfig to 0.7.0 or later"},
 
-		"RunningClaimIsNotRefused":        {dev: running, config: own, want: "1.0.0"},
-		"RunningClaimChangesItsVersion":   {dev: running.now(newVersion), config: own, want: "1.0.0"},
-		"RunningClaimChangesItsWorkspace": {dev: running.needing("workspace,retries"), config: own, want: "1.0.0", refusal: withoutRetries},
-		"RunningClaimWouldChangeItsChart": {dev: running.now(newVersion), config: nextOwn, want: "1.0.0", refusal: withoutRetries},
-		"StoppedClaimKeepsItsChart":       {dev: running.now(stopped).down(), config: nextOwn, want: "1.0.0"},
-		"StoppedClaimTakesACompleteChart": {dev: running.now(stopped).down(), config: complete, want: "1.2.0"},
+		"RunningClaimIsNotRefused":        {dev: running(), config: own, want: "1.0.0"},
+		"RunningClaimChangesItsVersion":   {dev: running().now(newVersion), config: own, want: "1.0.0"},
+		"RunningClaimChangesItsWorkspace": {dev: running().needing("workspace,retries"), config: own, want: "1.0.0", refusal: withoutRetries},
+		"RunningClaimWouldChangeItsChart": {dev: running().now(newVersion), config: nextOwn, want: "1.0.0", refusal: withoutRetries},
+		"StoppedClaimKeepsItsChart":       {dev: running().now(stopped).down(), config: nextOwn, want: "1.0.0"},
+		"StoppedClaimTakesACompleteChart": {dev: running().now(stopped).down(), config: complete, want: "1.2.0"},
 	} {
 		s := tenant(tc.config, with(tc.dev))
 		s.StopAndStart()
