@@ -5,13 +5,15 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 )
+
+// annotationReconcile repeats Crossplane's constant, whose package would link all types of Kubernetes into the plugin.
+const annotationReconcile = "crossplane.io/reconcile-requested-at"
 
 // RequestReview makes provider-backup compare a tenant's TenantExports with the bucket now, instead of within the hour. The provider reviews
 // all of them when one is annotated.
@@ -21,7 +23,7 @@ func (c Cluster) RequestReview(ctx context.Context, tenant string) error {
 	if err != nil || len(first.Items) == 0 {
 		return err
 	}
-	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, meta.AnnotationKeyReconcileRequestedAt, time.Now().UTC().Format(time.RFC3339Nano))
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, annotationReconcile, time.Now().UTC().Format(time.RFC3339Nano))
 	_, err = exports.Patch(ctx, first.Items[0].GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
 	return err
 }
