@@ -72,19 +72,19 @@ func (b block) complete(level uint8) bool { return b.rank >= level || b.size >= 
 type Signature struct {
 	level  uint8
 	blocks []block
-	limit  int
 }
 
 // Sign reads a base to its end, and returns its signature.
 func Sign(base io.Reader) (*Signature, error) { return sign(base, maxBlocks) }
 
 func sign(base io.Reader, limit int) (*Signature, error) {
-	s := &Signature{limit: limit}
+	// Unused pages of the array take no memory, while a growing array would leave copies for the garbage collector.
+	s := &Signature{blocks: make([]block, 0, limit)}
 	return s, eachChunk(base, func(chunk []byte) error {
-		for len(s.blocks) == s.limit && s.level < maxLevel {
+		for len(s.blocks) == limit && s.level < maxLevel {
 			s.coarsen()
 		}
-		if len(s.blocks) < s.limit {
+		if len(s.blocks) < limit {
 			s.add(blockOf(chunk))
 		}
 		return nil
