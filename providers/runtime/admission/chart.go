@@ -2,6 +2,7 @@ package admission
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
@@ -13,16 +14,21 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
+// neededFeatures returns a new list of the chart features that the applicant needs, oldest first.
+func (a Applicant) neededFeatures() []v1alpha1.ChartFeature {
+	switch {
+	case !a.needsWorkspace():
+		return nil
+	case len(a.Features) == 0:
+		return []v1alpha1.ChartFeature{cmp.Or(a.requestedWorkspace().Feature, v1alpha1.FeatureWorkspace)}
+	default:
+		return slices.Clone(a.Features)
+	}
+}
+
 // missingFeatures returns the features that the applicant needs and the configured chart does not support, oldest first.
 func (s *State) missingFeatures(a Applicant) []v1alpha1.ChartFeature {
-	if !a.needsWorkspace() {
-		return nil
-	}
-	needed := slices.Clone(a.Features)
-	if len(needed) == 0 {
-		needed = append(needed, cmp.Or(a.requestedWorkspace().Feature, v1alpha1.FeatureWorkspace))
-	}
-	return slices.DeleteFunc(needed, func(f v1alpha1.ChartFeature) bool { return slices.Contains(s.ChartFeatures, f) })
+	return slices.DeleteFunc(a.neededFeatures(), func(f v1alpha1.ChartFeature) bool { return slices.Contains(s.ChartFeatures, f) })
 }
 
 // keepsChart reports whether the new grant g leaves the runtime unchanged. In that case the pinned chart is retained, because a different
@@ -44,11 +50,15 @@ func (d *decider) chartFeatures(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if len(missing) == 0 || d.Chart == nil || a.keepsChart(sized) || a.alreadyRunsOn(*d.Chart) {
 		return nil
 	}
-	newest := chartfeatures.Describe(missing[len(missing)-1]) // Its version also has the older features.
-	return refuse(steading.ReasonChartNotResolved,
-		"runtime chart %s does not support %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later, "+
-			"or to use a chart whose annotation %s includes %s",
-		d.Chart.Version, newest.Settings, newest.Since, v1alpha1.AnnotationSupports, chartfeatures.Format(missing))
+	needed := a.neededFeatures()
+	required := chartfeatures.Describe(needed[len(needed)-1]).Since // That version also has the older features.
+	ownChart := fmt.Sprintf("use a chart whose annotation %s includes %s", v1alpha1.AnnotationSupports, chartfeatures.Format(missing))
+	remedy := fmt.Sprintf("set runtimeChart.version of the ClusterProviderConfig to %s or later, or to %s", required, ownChart)
+	if d.Chart.Version == required || newer(d.Chart.Version, required) { // The operator's own chart has its own versions.
+		remedy = fmt.Sprintf("%s, such as Steading's runtime chart %s or later", ownChart, required)
+	}
+	return refuse(steading.ReasonChartNotResolved, "runtime chart %s does not support %s: ask the operator to %s",
+		d.Chart.Version, chartfeatures.Describe(missing[len(missing)-1]).Settings, remedy)
 }
 
 // chart pins the runtime's version and chart in the grant.

@@ -101,15 +101,15 @@ func TestEveryFeatureOfAClaimIsChecked(t *testing.T) {
 	// Each case needs its own allocation, because StopAndStart changes it.
 	running := func() Applicant { return fresh.withoutFeatureList().grantedWith(own).needing(both) }
 	newVersion := func(r *v1alpha1.Request) { r.Version = "9.9.9" }
-	const withoutRetries = "does not support spec.services[].retries: ask the operator to set runtimeChart.version of the ClusterProviderConfig " +
-		"to 0.6.0 or later, or to use a chart whose annotation steading.dev/supports includes retries"
+	const withoutRetries = "does not support spec.services[].retries: ask the operator to use a chart whose annotation " +
+		"steading.dev/supports includes retries, such as Steading's runtime chart "
 	for name, tc := range map[string]struct {
 		dev           Applicant
 		config        func(*State)
 		want, refusal string
 	}{
 		"AllSupported":        {dev: fresh, config: complete, want: "1.2.0"},
-		"OlderFeatureMissing": {dev: fresh, config: own, refusal: withoutRetries},
+		"OlderFeatureMissing": {dev: fresh, config: own, refusal: withoutRetries + "0.7.0 or later"},
 		"SeveralMissing": {
 			dev: fresh, config: oldChart,
 			refusal: "to 0.7.0 or later, or to use a chart whose annotation steading.dev/supports includes retries,ulimits",
