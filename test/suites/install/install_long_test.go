@@ -28,7 +28,8 @@ func TestInstallAndUninstallOnAnEmptyCluster(t *testing.T) {
 	must(t, killed.Process.Kill())
 	_ = killed.Wait() // Ignore the error: the process was killed.
 
-	c.run(t, install+c.flags, "1. Install steading", "unfinished Helm operation", "blocks a packet", "responds, and requires sign-in", "kubectl steading invite")
+	c.run(t, install+c.flags, "1. Create the Secret backup-keys", "2. Install steading", "unfinished Helm operation",
+		"blocks a packet", "responds, and requires sign-in", "kubectl steading invite")
 	c.wantNoWrite(t)
 	c.wantALink(t, "Exposed", "http")
 	c.wantUninstall(t)
