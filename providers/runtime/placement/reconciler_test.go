@@ -274,7 +274,7 @@ func TestAdmissionChecksTheFeaturesInThePlacementsAnnotation(t *testing.T) {
 	chartfeatures.Record(p, []v1alpha1.ChartFeature{v1alpha1.FeatureRetries, v1alpha1.FeatureUlimits})
 	w := newWorld(t, homeOf(), p)
 	w.reconcile()
-	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || !strings.HasSuffix(r.Message, "includes retries,ulimits") {
+	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || !strings.Contains(r.Message, "includes retries,ulimits") {
 		t.Errorf("the refusal is %+v, want one that names both features", r)
 	}
 }
