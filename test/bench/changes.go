@@ -69,17 +69,16 @@ type servers struct {
 }
 
 func (o *options) measureChanges(ctx context.Context, r *figures.Run) error {
-	rounds := o.Changes.Rounds
-	if rounds < 1 {
-		return fmt.Errorf("cannot measure changes in %d rounds: give at least one", rounds)
-	}
 	return o.withChangeRun(ctx, func(c *changeRun) (err error) {
-		r.Changes, err = c.measure(ctx, rounds)
+		r.Changes, err = c.measure(ctx, o.Changes.Rounds)
 		return err
 	})
 }
 
 func (o *options) withChangeRun(ctx context.Context, measure func(*changeRun) error) error {
+	if o.Changes.Rounds < 1 {
+		return fmt.Errorf("cannot measure changes in %d rounds: give at least one", o.Changes.Rounds)
+	}
 	return o.withStackTools(ctx, onlyChanges, func(t stackTools) error {
 		admin, err := harness.Client(t.platform.Plane.Config())
 		if err := errors.Join(err, t.platform.StartBackups(ctx)); err != nil {
@@ -120,31 +119,38 @@ func (c *changeRun) measure(ctx context.Context, rounds int) (*figures.Changes, 
 		return nil, err
 	}
 	f.Change = figures.LatencyOf(0, inside, outside)
-	if _, err := c.row.timed(ctx, c.ours.remove); err != nil {
+	return f, c.measureRounds(ctx, f)
+}
+
+// measureRelease measures only the figures with which this tree is compared.
+func (c *changeRun) measureRelease(ctx context.Context, rounds int) (*figures.Changes, error) {
+	f := &figures.Changes{Circumstances: c.circumstances, Rounds: rounds}
+	if _, err := c.singly(ctx, f); err != nil {
 		return nil, err
 	}
-	for round := range rounds {
-		say("round %d of %d", round+1, rounds)
+	inside, err := c.inARow(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	f.Change.Platform = figures.PercentilesOf(inside)
+	return f, c.measureRounds(ctx, f)
+}
+
+// measureRounds measures the first up, a clone and down, once in each round.
+func (c *changeRun) measureRounds(ctx context.Context, f *figures.Changes) error {
+	if _, err := c.row.timed(ctx, c.ours.remove); err != nil {
+		return err
+	}
+	for round := range f.Rounds {
+		say("round %d of %d", round+1, f.Rounds)
 		if err := errors.Join(c.theirRound(ctx, round), c.ourRound(ctx, round)); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	f.Down = figures.LatencyOf(0, c.down, c.theirDown)
 	f.Clone = figures.LatencyOf(0, c.clone, c.firstUp)
 	f.Machine.LoadAtEnd = loadAverage()
-	return f, nil
-}
-
-// measureRelease measures only the figures with which this tree is compared.
-func (c *changeRun) measureRelease(ctx context.Context) (*figures.Changes, error) {
-	f := &figures.Changes{Circumstances: c.circumstances}
-	if _, err := c.singly(ctx, f); err != nil {
-		return nil, err
-	}
-	inside, err := c.inARow(ctx, f)
-	f.Change.Platform = figures.PercentilesOf(inside)
-	f.Machine.LoadAtEnd = loadAverage()
-	return f, err
+	return nil
 }
 
 func (c *changeRun) project(tool *stackTool, name string) *servers {

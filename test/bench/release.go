@@ -23,9 +23,18 @@ func (o *options) releaseParts() []part {
 		{name: onlyChanges, measure: func(ctx context.Context, r *figures.Run) error {
 			return o.withChangeRun(ctx, func(c *changeRun) (err error) {
 				c.circumstances.Versions["Steading"] = o.Release
-				r.OfRelease(o.Release).Changes, err = c.measureRelease(ctx)
+				r.OfRelease(o.Release).Changes, err = c.measureRelease(ctx, o.Changes.Rounds)
 				return err
 			})
+		}},
+		{name: onlySync, measure: func(ctx context.Context, r *figures.Run) error {
+			measured := &figures.Run{}
+			if err := o.measureSync(ctx, measured); err != nil || measured.Sync == nil {
+				return err
+			}
+			measured.Sync.Versions["Steading"] = o.Release
+			r.OfRelease(o.Release).Sync = measured.Sync
+			return nil
 		}},
 		{name: onlyBurst, measure: o.withSimulatedPods(func(ctx context.Context, p *platform.Platform, r *figures.Run) error {
 			b, c, err := o.warmBench(ctx, p)

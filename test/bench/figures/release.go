@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// These goals are fractions of the figures of goalRelease.
+// These goals are multiples of the figures of goalRelease.
 const (
-	goalRelease     = "v0.7.0"
-	goalReleaseCPU  = 0.67
-	goalReleaseTime = 0.8
+	goalRelease      = "v0.9.0"
+	goalReleaseStart = 1.05
+	goalReleaseOther = 1.1
 )
 
 // Release holds the figures of an earlier release, which were measured with this tree's cluster settings.
@@ -18,6 +18,7 @@ type Release struct {
 	Version string        `json:"version"`
 	Images  *Images       `json:"images,omitempty"`
 	Changes *Changes      `json:"changes,omitempty"`
+	Sync    *Sync         `json:"sync,omitempty"`
 	Burst   *ReleaseBurst `json:"burst,omitempty"`
 }
 
@@ -47,27 +48,39 @@ type FigurePair struct {
 
 // Comparisons returns the figures that were measured for both versions on the same hardware.
 func (r *Run) Comparisons() (all []FigurePair) {
-	const duration, count = "%.1f s", "%.0f"
+	const duration, count = "%.2f s", "%.0f"
 	release := cmp.Or(r.Release, &Release{})
 	if now, before := r.Changes, release.Changes; now != nil && before != nil && now.Cost != nil && now.Machine.same(before.Machine) {
 		change := func(what string, now, before *Load, took, tookBefore Percentiles) []FigurePair {
 			return []FigurePair{
-				{what + ", p50", took.P50, tookBefore.P50, duration, goalReleaseTime},
+				{what + ", p50", took.P50, tookBefore.P50, duration, 0},
 				{what + ", requests", now.AllRequests(), before.AllRequests(), count, 0},
-				{what + ", API server's CPU time", now.CPU[APIServer], before.CPU[APIServer], duration, goalReleaseCPU},
+				{what + ", API server's CPU time", now.CPU[APIServer], before.CPU[APIServer], duration, 0},
 			}
 		}
 		all = append(all, change("a single change", now.Cost, before.Cost, now.Single, before.Single)...)
 		all = append(all, change("each change in a row", now.RowCost, before.RowCost, now.Change.Platform, before.Change.Platform)...)
+		if before.Rounds > 0 {
+			all = append(all,
+				FigurePair{"the first `up` of a stack, p50", now.Clone.Outside.P50, before.Clone.Outside.P50, duration, goalReleaseStart},
+				FigurePair{"a clone of that stack, p50", now.Clone.Platform.P50, before.Clone.Platform.P50, duration, 0},
+				FigurePair{"`down`, p50", now.Down.Platform.P50, before.Down.Platform.P50, duration, goalReleaseOther})
+		}
 	}
 	if now, before := r.Images, release.Images; now != nil && before != nil && now.Machine.same(before.Machine) {
 		all = append(all,
 			FigurePair{"creating an environment, p50", now.Create.Platform.P50, before.Create.Platform.P50, duration, 0},
-			FigurePair{"starting an environment, p50", now.Start.Platform.P50, before.Start.Platform.P50, duration, 0})
+			FigurePair{"starting an environment, p50", now.Start.Platform.P50, before.Start.Platform.P50, duration, goalReleaseStart})
+	}
+	if now, before := r.Sync, release.Sync; now != nil && before != nil && now.Machine.same(before.Machine) && now.Large.Files == before.Large.Files {
+		all = append(all,
+			FigurePair{"an edit under `up --watch`, p50", now.Edit.Platform.P50, before.Edit.Platform.P50, "%.3f s", goalReleaseOther},
+			FigurePair{"a `sync` without changes, p50", now.Large.Check.Platform.P50, before.Large.Check.Platform.P50, duration, goalReleaseOther},
+			FigurePair{"the first `sync`, p50", now.Large.First.Platform.P50, before.Large.First.Platform.P50, duration, 0})
 	}
 	if before := release.Burst; before != nil && len(r.Bursts) > 0 && cmp.Or(r.BurstAlone, &r.Circumstances).Machine.same(before.Machine) {
 		if now := r.Bursts[0]; now.Cost != nil && now.Environments == before.Environments {
-			all = append(all, FigurePair{fmt.Sprintf("a burst of %d", now.Environments), now.Platform, before.Platform, duration, goalReleaseTime})
+			all = append(all, FigurePair{fmt.Sprintf("a burst of %d", now.Environments), now.Platform, before.Platform, duration, 0})
 		}
 	}
 	return all

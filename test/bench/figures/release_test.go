@@ -17,13 +17,17 @@ func compared(t *testing.T) *Run {
 	}
 	r.Changes.Cost, r.Changes.RowCost = cost(2), cost(3)
 	r.Changes.Distant = &Latency{Platform: Percentiles{P50: 5.5}, Outside: Percentiles{P50: 5}}
+	r.Changes.Down.Platform.P50, r.Changes.Clone.Outside.P50 = 2.1, 8.8
 	r.Bursts[0] = Burst{Environments: 100, Platform: 45, Cost: cost(1)}
 	r.BurstAlone = &r.Circumstances
 	r.Memory = []Memory{{Environments: 1000, OthersMiB: map[string]float64{"crossplane": 700}}}
 	r.Release = &Release{
 		Version: goalRelease,
-		Changes: &Changes{Circumstances: r.Changes.Circumstances, Cost: cost(4), RowCost: cost(4)},
-		Burst:   &ReleaseBurst{r.Circumstances, Burst{Environments: 100, Platform: 60}},
+		Changes: &Changes{
+			Circumstances: r.Changes.Circumstances, Rounds: 1, Cost: cost(4), RowCost: cost(4),
+			Down: Latency{Platform: Percentiles{P50: 2}}, Clone: Latency{Outside: Percentiles{P50: 8}},
+		},
+		Burst: &ReleaseBurst{r.Circumstances, Burst{Environments: 100, Platform: 60}},
 	}
 	return r
 }
@@ -53,11 +57,11 @@ func TestCostsAndComparisonsAreShownOnceMeasured(t *testing.T) {
 	r.Memory[0].OthersMiB = nil
 	without := reportAndPages(t, r)
 	for _, text := range []string{
-		"| <= 0.67 times | 0.50 (2.0 s against 4.0 s) | met |",
-		"| <= 0.67 times | 0.75 (3.0 s against 4.0 s) | **missed** |",
+		"| <= 1.1 times | 1.05 (2.10 s against 2.00 s) | met |",
+		"| <= 1.05 times | 1.10 (8.80 s against 8.00 s) | **missed** |",
 		"| <= 250 | 251: crossplane 200, Helm 51 | **missed** |",
 		"| <= 1 s more | 5.50 s against 5.00 s | met |",
-		"| a burst of 100 | 45.0 s | 60.0 s | 0.75 |",
+		"| a burst of 100 | 45.00 s | 60.00 s | 0.75 |",
 		"| memory of crossplane | 700 MiB |",
 	} {
 		if !strings.Contains(with, text) || strings.Contains(without, text) {
