@@ -29,6 +29,8 @@ const (
 	KeptOnHome = "KeptOnHome"
 	// DumpDoesNotFit is for a dump that was written by another product, in a format that the environment's server cannot read.
 	DumpDoesNotFit = "DumpDoesNotFit"
+	// SnapshotIgnored is for the files of a Redis or Valkey server that the environment's server does not read.
+	SnapshotIgnored = "SnapshotIgnored"
 )
 
 const separator = "; "

@@ -68,7 +68,7 @@ func (h History) Unresolved(p backupv1.Progress) backupv1.Progress {
 // external bucket.
 func (h History) OfRestores() (all []backupv1.Progress) {
 	unexpected := func(o runtimev1.Omission) bool {
-		return o.Reason == NoSuchStore || o.Reason == KeptOnHome || o.Reason == DumpDoesNotFit
+		return o.Reason == NoSuchStore || o.Reason == KeptOnHome || o.Reason == DumpDoesNotFit || o.Reason == SnapshotIgnored
 	}
 	for _, r := range h.restores {
 		if p := h.Unresolved(r.Progress); len(p.FailedChecks) > 0 || slices.ContainsFunc(p.NotIncluded, unexpected) {
@@ -85,7 +85,7 @@ func (h History) isWhole(r restore) bool {
 
 // replaces reports whether a later restore has loaded omitted data, or has reported the omission again.
 func (h History) replaces(r restore, o runtimev1.Omission) bool {
-	if o.Reason == KeptOnHome {
+	if o.Reason == KeptOnHome || o.Reason == SnapshotIgnored {
 		return h.isWhole(r) || r.component == names.RuntimeContainer || strings.HasPrefix(o.Name, DataOf(r.service, ""))
 	}
 	return h.isWhole(r) || slices.ContainsFunc(r.Stores, func(s backupv1.StoreProgress) bool { return s.Describe() == o.Name }) ||

@@ -122,6 +122,20 @@ func TestACopyStartsWithoutADumpOfAnotherProductThatDoesNotFit(t *testing.T) {
 	w.want(origin.Status.AtProvider, v1alpha1.Failed, "the dump is incompatible")
 }
 
+func TestACopyNamesASnapshotThatItsServerIgnores(t *testing.T) {
+	const snapshots = `{name: cache, image: redis, mounts: [{volume: keys, path: /data}]}`
+	appends := strings.Replace(snapshots, "mounts:", `args: [--appendonly, "yes"], mounts:`, 1)
+	dumped := strings.Replace(server("cache", "redis", "keys"), "mounts:", `args: [--appendonly, "yes"], mounts:`, 1)
+	w, origin := cloneWith(t, snapshots, appends, nil)
+	w.want(origin.Status.AtProvider, v1alpha1.Complete, "PartiallyRestored", "the data of cache in /data is not restored", "Turn off appendonly")
+	for _, pair := range [][2]string{{snapshots, snapshots}, {appends, appends}, {server("cache", "redis", "keys"), dumped}} {
+		w, origin = cloneWith(t, pair[0], pair[1], nil)
+		if p := origin.Status.AtProvider; p.Reason != steading.ReasonRestored {
+			t.Errorf("from %s into %s, got %s: %s", pair[0], pair[1], p.Reason, p.Message)
+		}
+	}
+}
+
 func TestALaterRestoreResolvesTheGapsOfAClone(t *testing.T) {
 	db := server("db", "postgres", "data")
 	w, origin := cloneWith(t, db, "", nil)

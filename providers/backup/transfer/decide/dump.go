@@ -2,6 +2,7 @@ package decide
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -132,7 +133,7 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 		instead = bundle.LacksData
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
-		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: why + "; " + instead,
+		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: strings.TrimSuffix(why, ".") + "; " + instead,
 	})
 	return true
 }

@@ -112,6 +112,10 @@ func Accept(ctx context.Context, r *reconciliation.Run, from *Source) error {
 	if err != nil {
 		return err
 	}
+	ignored, err := ignoredSnapshots(from.Manifest, from.Wanted, r.Claim.Spec)
+	if err != nil {
+		return err
+	}
 	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.asked); err != nil {
 		return err
 	}
@@ -122,6 +126,7 @@ func Accept(ctx context.Context, r *reconciliation.Run, from *Source) error {
 	status.Bundle = from.ID
 	status.Differences = from.Differences
 	status.Message = "the bundle is intact"
+	status.NotIncluded = append(status.NotIncluded, ignored...)
 	for _, a := range from.Wanted {
 		switch target, ok := targets.Of(catalog.StoreOf(a)); {
 		case a.Kind == catalog.SecretsKind:
