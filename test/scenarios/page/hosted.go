@@ -78,14 +78,19 @@ func (s *team) become(t *testing.T, name, role string) {
 	t.Helper()
 	s.Do(t, "Network.clearBrowserCookies", browser.Params{})
 	s.Open(t, s.login.Invite(t, name+" --tenant stark --role "+role))
+	if role == "member" { // The invitation's page is the same for every role.
+		s.WantAccessible(t)
+	}
 	s.press(t, "button")
 	s.See(t, "#account", name)
 	s.See(t, "main a.claim", "stark/shop")
 }
 
-// look checks that the page fits a phone's screen. It saves screenshots in the directory that STEADING_SCREENSHOTS names.
+// look checks that the page is accessible, and fits a phone's screen. It saves screenshots in the directory that STEADING_SCREENSHOTS
+// names.
 func (s *team) look(t *testing.T, name string) {
 	t.Helper()
+	s.WantAccessible(t)
 	for _, width := range []int{360, 1120} {
 		s.Screen(t, width, 800, "light")
 		s.want(t, "document.documentElement.scrollWidth <= innerWidth", "true")
@@ -181,8 +186,11 @@ func (s *team) removed(t *testing.T) {
 	s.listed(t, "stark/shop")
 	harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Viewers = nil })
 	s.See(t, "h1", "You have no role here")
+	s.WantAccessible(t)
 	s.press(t, "#account button")
 	s.See(t, "h1", "Sign out of this browser")
+	s.WantAccessible(t)
 	s.press(t, "button")
 	s.See(t, "h1", "You are signed out")
+	s.WantAccessible(t)
 }

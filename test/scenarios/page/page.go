@@ -38,6 +38,7 @@ func testWebUI(t *testing.T) {
 	if complaints := v.Complaints(); len(complaints) > 0 {
 		t.Errorf("the browser complains:\n%s", strings.Join(complaints, "\n"))
 	}
+	t.Run("AnErrorPageIsAccessible", v.errorPage)
 	t.Run("InlineCodeIsRefused", v.inlineCode)
 	t.Run("AReboundNameIsRefused", v.reboundName)
 	t.Run("AForeignPageIsRefused", v.foreignPage)
@@ -182,6 +183,13 @@ func (v visit) phoneList(t *testing.T) {
 	v.want(t, "document.documentElement.scrollWidth <= innerWidth", "true")
 	v.WantAccessible(t)
 	v.Screen(t, 1120, 800, "light")
+}
+
+func (v visit) errorPage(t *testing.T) {
+	v.Open(t, v.address+"no-such-page")
+	v.See(t, "h1", "")
+	v.WantAccessible(t)
+	v.Complaints() // The browser logs the response's status.
 }
 
 func testTheWebUISurvivesAnAPIServerOutage(t *testing.T) {

@@ -249,6 +249,7 @@ func (g *gated) stranger(t *testing.T) {
 	g.signIn(t, "joe")
 	g.See(t, "h1", "You do not have access to this URL")
 	g.See(t, "footer", "joe@example.com")
+	g.WantAccessible(t)
 	g.shoot(t, "refused")
 	table := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: "umbrella-pr-42"}}
 	check(t, errors.Join(suite.Reload(t.Context(), table), suite.Reload(t.Context(), g.preview)))
@@ -271,6 +272,7 @@ func (g *gated) link(t *testing.T) {
 		check(t, suite.Plane.Supervisor.Resume(t.Context(), "kube-scheduler"))
 	}
 	g.See(t, "[aria-current]", "Connecting")
+	g.WantAccessible(t)
 	g.listening.Store(true)
 	g.See(t, "h1", deepLink+" for jane@example.com with cookies []")
 	if at, n := g.Eval(t, "location.href"), g.timesServed(deepLink); at != g.preview.Status.URL+deepLink || n != 1 {

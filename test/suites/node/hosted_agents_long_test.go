@@ -79,6 +79,8 @@ func TestHostedAgents(t *testing.T) {
 		}
 		h.tab.Open(t, h.url+httpproto.LoginSessionsPath)
 		h.tab.See(t, ".item", "Go client")
+		h.tab.WantAccessible(t)
+		h.tab.WantAccessible(t)
 		h.operator.Want(t, "invite ada --list", 0, "Go client in hosted")
 	})
 }
@@ -111,6 +113,7 @@ func (h *hostedAgents) approve(t *testing.T, request, client, script string) url
 	t.Helper()
 	h.tab.Open(t, request)
 	h.tab.See(t, "dd", client)
+	h.tab.WantAccessible(t)
 	h.tab.Eval(t, script+`; document.querySelector("button").click()`)
 	h.tab.Wait(t, `location.pathname == "/back"`)
 	result, err := url.ParseQuery(h.tab.Eval(t, "location.search.slice(1)"))
