@@ -27,6 +27,7 @@ var parts = []part{
 	{name: "node-data-services", tests: []selection{{dir: "test/suites/node", match: "CopiesOfDatabases"}}},
 	{name: "node-services", tests: []selection{{dir: "test/suites/node", match: "Services|DevContainer"}}},
 	{name: "node-sync", tests: []selection{{dir: "test/suites/node", match: "^TestSync"}}},
+	{name: "node-wine", tests: []selection{{dir: "test/suites/node", match: "UnderWine"}}},
 	{name: "node-docker", tests: []selection{{dir: "test/suites/node", match: "AsUnderDocker"}}},
 	{name: "node-compose", tests: []selection{{dir: "test/suites/node", match: "ComposeCommands"}}},
 	{name: "node-workspaces", tests: []selection{{dir: "test/suites/node", match: "Workspaces|Traefik|Registry"}}},

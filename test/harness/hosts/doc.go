@@ -1,2 +1,2 @@
-// Package hosts runs the machines that tests and benchmarks drive: a docker daemon, and emulated machines with systemd.
+// Package hosts runs the machines that tests and benchmarks drive: a docker daemon, emulated machines with systemd, and Wine.
 package hosts

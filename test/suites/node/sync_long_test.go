@@ -178,11 +178,16 @@ type runningWatch struct {
 }
 
 func (p syncedProject) startWatch(flags string) runningWatch {
-	t := p.t
-	w := runningWatch{t, p.owner.Command(t.Context(), strings.Fields("up --watch "+flags)...), filepath.Join(t.TempDir(), "log")}
+	cmd := p.owner.Command(p.t.Context(), strings.Fields("up --watch "+flags)...)
+	cmd.Dir = p.dir
+	return startRunningWatch(p.t, cmd)
+}
+
+func startRunningWatch(t *testing.T, cmd *exec.Cmd) runningWatch {
+	t.Helper()
+	w := runningWatch{t, cmd, filepath.Join(t.TempDir(), "log")}
 	out, err := os.Create(w.log)
 	must(t, err)
-	w.cmd.Dir = p.dir
 	w.cmd.Stdout, w.cmd.Stderr = out, out
 	must(t, w.cmd.Start())
 	must(t, out.Close())
