@@ -48,14 +48,17 @@ func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
 }
 
 func TestAStepEndsBeforeItsPod(t *testing.T) {
-	w := newWorld(t, &lostwrites.Line{})
-	w.start("home", homeStore, hold())
-	pod := w.node.pods[names.Step("acme", "home")]
-	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: `{"done":true}`}}
-	w.must(w.api.Status().Update(w.Context(), pod))
-	w.until("ended", func() bool { return w.seen().Step.Exited })
-	if ended(*pod) || w.seen().Step.Report != `{"done":true}` {
-		t.Errorf("the pod is %s, and the step %+v", pod.Status.Phase, w.seen().Step)
+	for _, phase := range []corev1.PodPhase{corev1.PodRunning, corev1.PodPending} {
+		w := newWorld(t, &lostwrites.Line{})
+		w.start("home", homeStore, hold())
+		pod := w.node.pods[names.Step("acme", "home")]
+		pod.Status.Phase = phase
+		pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: `{"done":true}`}}
+		w.must(w.api.Status().Update(w.Context(), pod))
+		w.until("ended", func() bool { return w.seen().Step.Exited })
+		if ended(*pod) || w.seen().Step.Report != `{"done":true}` {
+			t.Errorf("the pod is %s, and the step %+v", pod.Status.Phase, w.seen().Step)
+		}
 	}
 }
 

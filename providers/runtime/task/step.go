@@ -122,7 +122,8 @@ func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 		return "", errors.Wrap(err, "cannot list the step's pods")
 	}
 	switch {
-	case len(l.Items) > 0 && l.Items[0].Status.Phase != corev1.PodPending:
+	// After a short step, the pod can still be Pending, because the kubelet reports the final phase only when the pod has terminated.
+	case len(l.Items) > 0 && (l.Items[0].Status.Phase != corev1.PodPending || hasExited(podsecurity.WithoutInjected(l.Items[0], job.Spec.Template.Spec))):
 		return e.follow(ctx, l.Items[0], job.Spec.Template.Spec), nil
 	case job.Status.Failed+job.Status.Succeeded > 0 || slices.ContainsFunc(job.Status.Conditions, func(c batchv1.JobCondition) bool { return c.Type == batchv1.JobFailed }):
 		e.end(v1alpha1.ReasonInterrupted, "the step's pod was deleted")
@@ -292,8 +293,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
 	}
 	pod = podsecurity.WithoutInjected(pod, template)
-	exited := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated != nil })
-	if !exited && !ended(pod) {
+	if !hasExited(pod) && !ended(pod) {
 		options := &corev1.PodLogOptions{Container: template.Containers[0].Name, TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
 		// Tolerate an error: without logs there is no progress to show, but the result still arrives in the termination message.
 		line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
@@ -321,6 +321,10 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 	}
 	e.end(v1alpha1.ReasonInterrupted, "the step's pod terminated without a result: "+why)
 	return ""
+}
+
+func hasExited(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated != nil })
 }
 
 // whyPending returns the reason why a Job's pod is not starting, or "" if it is unknown.
