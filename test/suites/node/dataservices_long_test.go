@@ -83,6 +83,7 @@ func TestCopiesOfDatabases(t *testing.T) {
 	s.wantRecords("copy", acknowledged, "cache")
 
 	t.Log("A service gets a recipe without a restart.")
+	s.run("up copy --no-sync") // The first up gives the clone a Secret of its own, which restarts the services that use it.
 	s.write(map[string]string{"compose.yaml": strings.Replace(stack, "    x-steading: {stores: []}\n", "", 1)})
 	process := s.redisProcess("copy", "undumped")
 	s.run("up copy --no-sync")
