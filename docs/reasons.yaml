@@ -566,7 +566,7 @@ PartiallyRestored:
   conditions: [Restored]
   class: ok
   means: Everything was restored except the data that the message lists, such as a dump for which the environment has no service, or an external bucket.
-  do: If you need that data, correct the cause in the message, and load the data again with `kubectl steading restore`.
+  do: If you need that data, correct the cause in the message, and load the data again with `kubectl steading restore NAME --from BACKUP`, or with `--data-from ENVIRONMENT` for the data of another environment.
 DataCheckFailed:
   conditions: [Restored]
   class: ok
