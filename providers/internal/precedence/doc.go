@@ -13,5 +13,5 @@
 //  5. The pause ends without waiting for workloads that only a deployment can repair: [Rollout.Resumed].
 //  6. A deletion or an expiry waits for the backups that users requested before it: [Deletion.Awaited].
 //
-// docs/use/pauses.md has the same rule as a table.
+// docs/reference/pauses.md has the same rule as a table.
 package precedence
