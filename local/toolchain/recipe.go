@@ -60,6 +60,7 @@ var recipes = map[Tool]recipe{
 	Crank:           {module: "crank", command: "github.com/crossplane/cli/v2/cmd/crossplane"},
 	OpenFGA:         {module: "openfga", command: "github.com/openfga/openfga/cmd/openfga"},
 	Dex:             {module: "dex", command: "github.com/dexidp/dex/cmd/dex"},
+	MetricsServer:   {module: "metrics-server", command: "sigs.k8s.io/metrics-server/cmd/metrics-server"},
 	BuildKit:        {module: "buildkit", command: "github.com/moby/buildkit/cmd/buildkitd"},
 	Buildctl:        {module: "buildkit", command: "github.com/moby/buildkit/cmd/buildctl"},
 	S3:              {module: "../../package/images/store", command: modulePath + "/package/images/store"},

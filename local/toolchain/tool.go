@@ -39,6 +39,8 @@ const (
 	OpenFGA Tool = "openfga"
 	// Dex is an OIDC provider, for the long test of sign-in.
 	Dex Tool = "dex"
+	// MetricsServer serves the resource usage of pods, for the long test of usage sampling.
+	MetricsServer Tool = "metrics-server"
 	// KubeRouter is the network policy controller of k3s. Only a long test runs it.
 	KubeRouter Tool = "kube-router"
 	// BuildKit builds images, and Buildctl is its client. Both run in the pods of builders.

@@ -21,6 +21,7 @@ var parts = []part{
 	{name: "node-backups", tests: []selection{{dir: "test/suites/node", match: "Recovery|Updates"}}},
 	{name: "node-incidents", tests: []selection{{dir: "test/suites/node", match: "LostVolumes"}}},
 	{name: "node-notifications", tests: []selection{{dir: "test/suites/node", match: "Notifications"}}},
+	{name: "node-usage", tests: []selection{{dir: "test/suites/node", match: "MetricsServer"}}},
 	{name: "node-random", tests: []selection{{dir: "test/suites/node", match: "RandomOperations"}}},
 	{name: "node-hooks", tests: []selection{{dir: "test/suites/node", match: "Hooks"}}},
 	{name: "node-refresh", tests: []selection{{dir: "test/suites/node", match: "RefreshFromASeed"}}},
