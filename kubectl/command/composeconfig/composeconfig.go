@@ -76,7 +76,7 @@ func (o *Options) render(ctx context.Context) ([]byte, error) {
 		content, err = p.MarshalJSON()
 		content = append(content, '\n')
 	} else {
-		content, err = p.MarshalYAML()
+		content, err = o.encode(p)
 	}
 	return bytes.ReplaceAll(content, []byte("$"), []byte("$$")), err // Escape $, so that the output is a valid compose file.
 }
@@ -132,17 +132,13 @@ func (o *Options) renderModel(ctx context.Context) ([]byte, error) {
 }
 
 // encode marshals value in the selected format. For YAML it uses the same encoder as compose-go, so that the keys and the indentation match
-// the output of docker compose.
+// the output of docker compose. It does not fold long lines, because scripts search the output line by line.
 func (o *Options) encode(value any) ([]byte, error) {
 	if o.Format == terminal.JSON {
 		content, err := json.MarshalIndent(value, "", "    ")
 		return append(content, '\n'), err
 	}
-	var text bytes.Buffer
-	encoder := yaml.NewEncoder(&text)
-	encoder.SetIndent(2)
-	err := encoder.Encode(value)
-	return text.Bytes(), err
+	return yaml.Dump(value, yaml.WithV3Defaults(), yaml.WithIndent(2), yaml.WithLineWidth(-1))
 }
 
 func (o *Options) warn(warnings ...string) {

@@ -9,10 +9,11 @@ import (
 )
 
 func TestConfigPrintsWhatUpReads(t *testing.T) {
+	long := strings.Repeat("word ", 30) + "end"
 	plugintest.InFolderWith(t, map[string]string{".env": "TAG=2", "web.env": "PRICE='$5'", "compose.yaml": `name: shop
 services:
   web: {image: "web:${TAG}", ports: ["${WEB_PORT:-8080}:80"], env_file: web.env, volumes: ["data:/data"]}
-  job: {build: .}
+  job: {build: ., labels: {about: ` + long + `}}
   tool: {image: tool, profiles: [debug], env_file: missing.env}
 volumes: {data: {}, unused: {}}`})
 	for line, want := range map[string]string{
@@ -31,6 +32,7 @@ volumes: {data: {}, unused: {}}`})
 	}
 	for line, want := range map[string]string{
 		"config":                           "    environment:\n      PRICE: $$5\n    image: web:2\n",
+		"config job":                       "about: " + long + "\n",
 		"config --format json":             `"published": "8080"`,
 		"config --no-interpolate":          "      - ${WEB_PORT:-8080}:80\n",
 		"config --no-interpolate web":      "covers all services",
