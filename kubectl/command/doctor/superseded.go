@@ -17,7 +17,7 @@ func adviseDeleting(state *retention.State, chosen []retention.Backup, size int6
 		worth := state.WorthOf(b)
 		byWorth[worth] = append(byWorth[worth], b.Bundle)
 	}
-	advice := fmt.Sprintf("You can instead permanently delete %s of older backups. Each has a newer good backup that lasts as long, and opens with the same keys. ", display.Bytes(size))
+	advice := fmt.Sprintf("You can instead permanently delete %s of older backups. Each has a newer good backup that expires no earlier, and that the same keys can decrypt. ", display.Bytes(size))
 	if named := byWorth[retention.Requested]; len(named) > 0 {
 		advice += "Users have requested these: " + strings.Join(named, ", ") + ". "
 	}
