@@ -88,8 +88,10 @@ func (c checkout) empty() error {
 func (c checkout) download(ctx context.Context, revisions ...string) error {
 	login := append(appendGitConfig("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
 	args := []string{"fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", c.remote.URL()}
-	_, err := c.git(ctx, login, append(args, revisions...)...)
-	return err
+	return retryIfRateLimited(ctx, func() error {
+		_, err := c.git(ctx, append(login, "LC_ALL=C"), append(args, revisions...)...)
+		return err
+	})
 }
 
 // ensure fetches a revision unless the repository already contains it.

@@ -69,7 +69,7 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 	}
 	t.differences.data = o.dataGaps(ctx, c)
 	if err != nil {
-		o.withdrawIfRefused(ctx, c, t, log)
+		o.withdrawIfRefused(ctx, c, t, e.UID == "", log)
 		return nil, err
 	}
 	return o.awaitLinks(ctx, c, e, log)

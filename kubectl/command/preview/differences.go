@@ -6,8 +6,11 @@ import (
 	"strings"
 )
 
-// maxListed is the maximum number of lines of each section in a comment.
-const maxListed = 10
+// Each section of a comment shows at most maxListed lines, and maxLine characters of each line.
+const (
+	maxListed = 10
+	maxLine   = 300
+)
 
 // differences lists the ways in which a preview differs from its pull request. The text of each line is controlled by the pull request's
 // author.

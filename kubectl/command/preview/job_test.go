@@ -10,6 +10,7 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -32,6 +33,8 @@ type repository struct {
 	platform *fakePlatform
 	// url is the repository's URL, and api is that of the platform.
 	url, api string
+	// refusedFetches is the number of git's next requests that get the status 429.
+	refusedFetches atomic.Int32
 }
 
 func newRepository(t *testing.T) *repository {
@@ -48,7 +51,13 @@ func newRepository(t *testing.T) *repository {
 		commit; git branch change`, "REGISTRY="+api.Listener.Addr().String())
 	mux := http.NewServeMux()
 	mux.Handle("/api/", r.hub)
-	mux.HandleFunc("/", git.serveForge)
+	mux.HandleFunc("/", func(w http.ResponseWriter, request *http.Request) {
+		if r.refusedFetches.Add(-1) >= 0 {
+			w.WriteHeader(http.StatusTooManyRequests)
+			return
+		}
+		git.serveForge(w, request)
+	})
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	t.Setenv("GITHUB_TOKEN", jobToken)
@@ -225,13 +234,15 @@ func TestRemoveDeletesThePreviewOfAnOpenPullRequest(t *testing.T) {
 	r.wantComment(7, "was removed, with its data.")
 }
 
-func TestOnlyANewPreviewThatTheQuotaRefusesIsWithdrawn(t *testing.T) {
+func TestOnlyANewPreviewThatIsRefusedIsWithdrawn(t *testing.T) {
 	for name, tc := range map[string]struct {
 		status    string
 		withdrawn bool
 	}{
-		"a new preview":   {overLimit, true},
-		"a change":        {strings.Replace(overLimit, "{", `{"context": {"name": "platform"}, `, 1), false},
+		"a new preview": {overLimit, true},
+		"a change":      {strings.Replace(overLimit, "{", `{"context": {"name": "platform"}, `, 1), false},
+		"a refused backup": {`{"phase": "Pending", "context": {"name": "platform"},
+			"conditions": [{"type": "Restored", "status": "False", "reason": "BundleRefused", "message": "no room"}]}`, true},
 		"another refusal": {strings.Replace(overLimit, string(steading.ReasonEnvironmentLimit), string(steading.ReasonBelowFloor), 1), false},
 	} {
 		r := newRepository(t)
@@ -242,6 +253,32 @@ func TestOnlyANewPreviewThatTheQuotaRefusesIsWithdrawn(t *testing.T) {
 			t.Errorf("%s: the job returned %v, and left %q, with the comment:\n%s", name, err, left, comment)
 		}
 	}
+}
+
+func TestAnotherRepositorysPreviewWithTheSameNameIsNamedAndKept(t *testing.T) {
+	r := newRepository(t)
+	const other = "https://git.example.com/other/shop/pulls/7"
+	r.platform.add("shop-pr-7", "ci").Annotations = map[string]string{names.AnnotationPullRequest: other}
+	if _, err := r.run(); err == nil || !strings.Contains(err.Error(), other) || strings.Contains(err.Error(), "delete it") {
+		t.Errorf("got %v", err)
+	}
+	r.closeOwn()
+	r.mustRun()
+	r.wantLeft("shop-pr-7")
+	r.wantComment(7, "does not exist.")
+}
+
+func TestAFetchIsRetriedWhileTheRateLimitRefusesIt(t *testing.T) {
+	original := fetchDelays
+	fetchDelays = []time.Duration{0, 0}
+	t.Cleanup(func() { fetchDelays = original })
+	r := newRepository(t)
+	r.refusedFetches.Store(3)
+	if _, err := r.run(); err == nil || !strings.Contains(err.Error(), "run the job again later") {
+		t.Errorf("got %v", err)
+	}
+	r.refusedFetches.Store(2)
+	r.mustRun()
 }
 
 func TestATenMinuteJobUsesAtMostTwentyRequestsOfTheRateLimit(t *testing.T) {

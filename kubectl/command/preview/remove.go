@@ -27,6 +27,11 @@ func (o *Options) close(ctx context.Context, t *attempt) error {
 		return err
 	}
 	e, err := o.lookUp(ctx, c)
+	if taken, ok := errors.AsType[nameTakenError](err); ok {
+		terminal.Sayf(o.Err, "This pull request has no preview. %s does not belong to it, and stays.", client.NameOf(taken.by))
+		o.sweep(ctx, c, taken.by.Namespace)
+		return t.write(ctx, func() error { return o.editComment(ctx, "**"+o.title()+"** does not exist.") })
+	}
 	if err == nil {
 		defer o.sweep(ctx, c, e.Namespace)
 		o.warnOfOtherAccount(ctx, c, e)
@@ -56,6 +61,16 @@ func (o *Options) editComment(ctx context.Context, text string) error {
 	return o.Job.SetComment(ctx, forge.Comment{Key: commentKeyOf(o.name()), Text: text, OnlyEdit: true})
 }
 
+// A nameTakenError reports that the environment with the preview's name does not belong to the job's pull request.
+type nameTakenError struct{ by *steading.Environment }
+
+func (e nameTakenError) Error() string {
+	if other := e.by.Annotations[trace.AnnotationPullRequest]; other != "" {
+		return fmt.Sprintf("%s is the preview of %s: give this repository's previews another --name", client.NameOf(e.by), other)
+	}
+	return fmt.Sprintf("%s exists, but does not belong to this pull request: delete it, or choose another --name", client.NameOf(e.by))
+}
+
 // lookUp returns the preview's stored Environment, or an empty one without a UID if it does not exist.
 func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, err := c.NewEnvironment(ctx, o.nameOf(o.Job.Number))
@@ -71,7 +86,7 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 	case err != nil:
 		return nil, err
 	case e.Annotations[trace.AnnotationPullRequest] != o.Job.URL():
-		return nil, fmt.Errorf("%s exists, but does not belong to this pull request: delete it, or choose another --name", client.NameOf(e))
+		return nil, nameTakenError{e}
 	default:
 		return e, nil
 	}

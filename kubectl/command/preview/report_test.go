@@ -19,10 +19,10 @@ func TestCauseContainsTheLastOutputAndNoSecret(t *testing.T) {
 	for i := range 10000 {
 		_, _ = fmt.Fprintln(log, "web | line", i)
 	}
-	_, _ = fmt.Fprintln(log, strings.Repeat("é", maxLine-3)+"hunter2 and more")
+	_, _ = fmt.Fprintln(log, strings.Repeat("é", maxOutputLine-3)+"hunter2 and more")
 	_, _ = fmt.Fprintln(log, "web | second half")
 	got := log.cause(errors.New("cannot sign in with https://login/code"), "https://login/code", "")
-	want := "web | line 9999\n" + strings.Repeat("é", maxLine-3) + "***…\nweb | ***\ncannot sign in with ***"
+	want := "web | line 9999\n" + strings.Repeat("é", maxOutputLine-3) + "***…\nweb | ***\ncannot sign in with ***"
 	if !strings.HasSuffix(got, want) || strings.Count(got, "\n") != maxLines-1 {
 		t.Errorf("got:\n%s\nwant %d lines that end with:\n%s", got, maxLines, want)
 	}

@@ -15,9 +15,10 @@ import (
 )
 
 const (
-	// The pull request comment shows at most maxLines lines of the output, and maxLine characters of each line.
-	maxLines = 40
-	maxLine  = 300
+	// The pull request comment shows at most maxLines lines of the output, and maxOutputLine characters of each line. That is enough for a
+	// refusal with its remedy.
+	maxLines      = 40
+	maxOutputLine = 800
 	// maxKept is the number of bytes at the end of the output that are retained for the pull request comment.
 	maxKept = 64 << 10
 	// minSecret is the minimum length of a value that is masked. Shorter values would also match unrelated text.
@@ -93,8 +94,8 @@ func (t *tail) cause(failure error, secrets ...string) string {
 	lines := strings.Split(strings.TrimSpace(generatedsecrets.Mask(text)), "\n")
 	lines = lines[max(0, len(lines)-maxLines):]
 	for i, line := range lines {
-		if letters := []rune(line); len(letters) > maxLine {
-			lines[i] = string(letters[:maxLine]) + "…"
+		if letters := []rune(line); len(letters) > maxOutputLine {
+			lines[i] = string(letters[:maxOutputLine]) + "…"
 		}
 	}
 	return strings.Join(lines, "\n")

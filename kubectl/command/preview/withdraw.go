@@ -18,18 +18,23 @@ var quotaReasons = []xpv2.ConditionReason{
 	steading.ReasonContextFull, steading.ReasonAllContextsFull,
 }
 
-// withdrawIfRefused removes a preview that the quota has never admitted. Otherwise the preview would take the next free place, and start
-// while its comment reports a failure. Such a preview has no data.
-func (o *Options) withdrawIfRefused(ctx context.Context, c *client.Client, t *attempt, log io.Writer) {
+// withdrawIfRefused removes a preview that the quota has never admitted, or a new preview whose backup was refused. Otherwise the preview
+// could start while its comment reports a failure, and the next job could not give it another backup. Such a preview has no data.
+func (o *Options) withdrawIfRefused(ctx context.Context, c *client.Client, t *attempt, isNew bool, log io.Writer) {
 	ctx, cancel := withGracePeriod(ctx)
 	defer cancel()
 	e, err := o.lookUp(ctx, c)
-	if err != nil || e.Status.Context != nil || !slices.Contains(quotaReasons, e.Status.GetCondition(steading.ConditionAdmitted).Reason) {
+	if err != nil {
+		return
+	}
+	overQuota := e.Status.Context == nil && slices.Contains(quotaReasons, e.Status.GetCondition(steading.ConditionAdmitted).Reason)
+	backupRefused := isNew && e.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonBundleRefused
+	if !overQuota && !backupRefused {
 		return
 	}
 	if err := t.write(ctx, func() error { return remove(ctx, quietly(c), e) }); err != nil {
-		terminal.Sayf(log, "Warning: %s may start by itself when the quota has room, because it could not be withdrawn: %v", client.NameOf(e), err)
+		terminal.Sayf(log, "Warning: %s may later start by itself, because it could not be withdrawn: %v", client.NameOf(e), err)
 		return
 	}
-	terminal.Say(log, "The preview was withdrawn, so it will not start by itself. When the quota has room, run the job again.")
+	terminal.Say(log, "The preview was withdrawn, so it will not start by itself. The next job creates it again.")
 }

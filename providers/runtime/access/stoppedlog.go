@@ -17,7 +17,10 @@ var errNoPod = errors.New("there is no pod to read a log from, and no log was ke
 
 // stopped reads the log that the Release's controller saved when it stopped a container.
 func (l logReader) stopped(ctx context.Context, q v1alpha1.LogRequest) (excerpt, error) {
-	if q.Component != "" || q.Container != "" || q.Previous {
+	if q.Previous {
+		return excerpt{}, errors.New("there is no pod to read a previous log from: without --previous, you get any log that was kept from before a stop")
+	}
+	if q.Component != "" || q.Container != "" {
 		return excerpt{}, errNoPod
 	}
 	stored, err := l.core.ConfigMaps(l.namespace).Get(ctx, stoppedlog.ConfigMap, metav1.GetOptions{})
