@@ -124,7 +124,7 @@ func newTeam(t *testing.T) *team {
 		return strings.TrimSpace(typed(t, "kubectl steading invite --tenant "+monthTenant+" --ci 2>/dev/null "+flags))
 	}
 	previews, deploy := invite("month-previews --seed shop-main"), invite("month-deploy")
-	m.owner.Run(t, "share", seed, "--with", "month-deploy", "--work")
+	m.owner.Run(t, "share", seed, "--with", "login:month-deploy", "--work")
 
 	var err error
 	m.server, err = gitea.Start(t.Context(), gitea.Options{Logs: t.TempDir(), Host: "127.0.0.1", ZombieTimeout: harness.Within, Progress: func(line string) { t.Log(line) }})
