@@ -29,6 +29,7 @@ var (
 	ErrInvalidName  = errors.New("its name is not valid on this computer")
 	ErrCollision    = errors.New("this disk does not distinguish its name from another name")
 	ErrNotStored    = errors.New("this disk has refused it")
+	ErrMayBeRenamed = errors.New("it may have been renamed")
 )
 
 // FetchOptions control the fetching of changes that need confirmation: deletions, and files that could cause the local machine to run code
@@ -242,8 +243,13 @@ func (in *Incoming) compare(record map[string]filesync.Entry) {
 }
 
 func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incoming) error {
-	arrived, names := map[string]bool{}, listings{}
-	for _, in := range all {
+	arrived, names, created := map[string]bool{}, listings{}, successorsIn(all)
+	for _, in := range deletionsLast(all) {
+		if in.Kind == 0 && in.asked && in.Refused == nil {
+			if lost := created.find(in, int64(len(in.Here)), (*Incoming).Unstorable); lost != nil {
+				in.Refused = fmt.Errorf("%w to %s, which was not fetched", ErrMayBeRenamed, f.Shown(lost.Path))
+			}
+		}
 		if in.Refused == nil && in.hiddenBy != "" && !arrived[in.hiddenBy] {
 			in.Refused = ErrUnhidden
 		}

@@ -102,6 +102,30 @@ func TestADirectoryIsNotRenamedIfAnIgnoredFileWouldThenBeSent(t *testing.T) {
 	want(t, "there", filesOf(t, w.there), []string{".gitignore", "Config/routes"})
 }
 
+func TestAFileIsKeptIfItsNewNameCannotBeStored(t *testing.T) {
+	w := newCaseInsensitiveWorld(t, map[string]string{"src/nav.js": "1", "src/other.js": "22", "index.html": "333", "obsolete": "4444"})
+	write(t, w.there, map[string]string{"SRC/nav.js": "moved and edited"})
+	w.renameThere("index.html", "index?.html")
+	must(t, errors.Join(os.Remove(filepath.Join(w.there, "src/nav.js")), os.Remove(filepath.Join(w.there, "obsolete"))))
+	outcomes := w.fetch(agreeing)
+	if !errors.Is(outcomes["src/nav.js"], ErrMayBeRenamed) || !errors.Is(outcomes["index.html"], ErrMayBeRenamed) {
+		t.Errorf("the outcomes are %v", outcomes)
+	}
+	want(t, "here", filesOf(t, w.here), []string{"index.html", "src/nav.js", "src/other.js"})
+}
+
+func TestARenamedFileIsNotTakenForAnExecutable(t *testing.T) {
+	w := newWorld(t, map[string]string{"notes.txt": "1"})
+	w.git("config", "core.filemode", "false")
+	must(t, os.Chmod(filepath.Join(w.here, "notes.txt"), 0o777)) // exFAT usually reports this mode for every file.
+	w.send()
+	renamed := &Incoming{Change: Change{Local: filepath.Join(w.here, "Notes.txt")}, sentAs: "project/notes.txt"}
+	renamed.here.Mode = 0o777
+	if w.isSensitive(renamed) {
+		t.Error("the file needs a confirmation")
+	}
+}
+
 func TestNamesThatWindowsCannotStoreAreReported(t *testing.T) {
 	w := newWorld(t, map[string]string{".gitignore": "*.log", "sent:earlier": "1", "sent_earlier": "1"})
 	w.send()

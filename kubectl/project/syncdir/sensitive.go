@@ -27,7 +27,11 @@ func (f *Folder) isSensitive(in *Incoming) bool {
 		below = below[:len(below)-len(base)]
 	}
 	runsHere := in.here.Mode&0o111 != 0
-	if scanned := f.last.files[in.Path]; scanned.guessed {
+	scanned, found := f.last.files[in.Path]
+	if !found { // The file has been renamed since the scan.
+		scanned = f.last.files[in.sentAs]
+	}
+	if scanned.guessed {
 		runsHere = scanned.Executable() || scanned.linkAsText
 	}
 	isYAML := strings.HasSuffix(base, ".yml") || strings.HasSuffix(base, ".yaml")
