@@ -36,7 +36,7 @@ func needsEdit(cause *trace.Cause) bool {
 
 // editorOf returns a sentence about who can change a claim's fields, and how. The sentence may end in a command.
 func editorOf(claim client.Claim, s trace.Summary, users usernames) string {
-	const cannot = "The web UI cannot change these settings. "
+	const cannot = "Settings cannot be changed in the web UI. "
 	who := "An owner of the tenant " + s.Tenant
 	switch {
 	case s.Kind == steading.TenantKind:
