@@ -2,11 +2,10 @@ package credentialcheck
 
 import (
 	"fmt"
-	"regexp"
-	"strings"
 	"time"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 // expiryNotice is how long before the expiry of a CI invitation the warnings begin. Contexts give the same notice for their credentials.
@@ -23,7 +22,7 @@ func ExpiryWarning(a *v1alpha1.Account, tenants []string, now time.Time) string 
 	if now.After(invitation.ExpiresAt.Time) {
 		verb = "expired"
 	}
-	command := "kubectl steading invite " + quoteForShell(a.Spec.User) + " --ci --replace"
+	command := "kubectl steading invite " + shellword.QuoteIfNeeded(a.Spec.User) + " --ci --replace"
 	if len(tenants) > 0 {
 		command += " --tenant " + tenants[0]
 	}
@@ -32,13 +31,4 @@ func ExpiryWarning(a *v1alpha1.Account, tenants []string, now time.Time) string 
 	}
 	return fmt.Sprintf("the CI invitation of %s %s at %s. To renew it, an operator stores the link that this command prints as the CI secret STEADING_LOGIN: %s",
 		a.Spec.User, verb, invitation.ExpiresAt.UTC().Format("2006-01-02 15:04 MST"), command)
-}
-
-var plainWord = regexp.MustCompile(`^[\w@:.+-]+$`)
-
-func quoteForShell(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

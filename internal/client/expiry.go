@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/internal/client/display"
 	"github.com/steading-dev/steading/internal/client/gitops"
 	"github.com/steading-dev/steading/internal/problem"
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 const (
@@ -58,7 +59,7 @@ func (c *Client) howToPostpone(ctx context.Context, e *steading.Environment, end
 	if gitops.ToolOf(e) != gitops.None {
 		return "merge this into the environment's manifest in git: " + patch
 	}
-	command := fmt.Sprintf("kubectl patch environment %s -n %s --type merge -p '%s'", e.Name, e.Namespace, patch)
+	command := fmt.Sprintf("kubectl patch environment %s -n %s --type merge -p %s", e.Name, e.Namespace, shellword.Quote(patch))
 	if e.Spec.Person == c.UserName(ctx) || !c.InTeam(ctx, e.Namespace) {
 		return "run: " + command
 	}

@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/local/platform"
 )
 
@@ -63,12 +63,12 @@ func printAccess(w io.Writer, r *report) {
 		line(w, "To sign in as a second user, run `kubectl steading invite ada --tenant globex`, and then `kubectl steading login 'LINK'`.")
 	}
 	for _, dir := range r.Damaged {
-		line(w, "The damaged state of an earlier platform is in "+quoted(dir)+", until `make down`.")
+		line(w, "The damaged state of an earlier platform is in "+shellword.QuoteIfNeeded(dir)+", until `make down`.")
 	}
 	printMissingBinaries(w, r)
 	line(w, "\nPaste these lines into your shell to use kubectl and `kubectl steading`:")
-	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
-	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
+	line(w, "export KUBECONFIG="+shellword.QuoteIfNeeded(r.Kubeconfig))
+	line(w, "export PATH="+shellword.QuoteIfNeeded(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
 	for _, export := range proxyExports(r.Registry) {
 		line(w, export)
 	}
@@ -98,16 +98,6 @@ func printMissingBinaries(w io.Writer, r *report) {
 	if missing("crossplane") {
 		line(w, "To get the optional crossplane command, run `make tools`, and then `make up` again.")
 	}
-}
-
-var plainPath = regexp.MustCompile(`^[\w./-]+$`)
-
-// quoted returns path as one shell word.
-func quoted(path string) string {
-	if plainPath.MatchString(path) {
-		return path
-	}
-	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }
 
 // line writes a table row. It ignores errors, since there is nowhere to report them.

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 // DefaultSuffix is the last label of the hostnames, as in globex.shop.steading.
@@ -105,7 +107,11 @@ func quoteForShell(word string) string {
 	case !strings.ContainsAny(word, "\"$`\\!"):
 		return `"` + word + `"`
 	default:
-		return "'" + strings.NewReplacer(`'`, `'\''`, `\`, `'\\'`).Replace(word) + "'"
+		parts := strings.Split(word, `\`) // Unlike sh, fish interprets a backslash within single quotes.
+		for i, part := range parts {
+			parts[i] = shellword.Quote(part)
+		}
+		return strings.Join(parts, `\\`)
 	}
 }
 

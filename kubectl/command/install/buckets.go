@@ -14,6 +14,7 @@ import (
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -216,7 +217,7 @@ func (o *Install) printBackupAdvice(p *plan) {
 	b := p.buckets
 	if b.failure != nil {
 		terminal.Sayf(o.Out, "Warning: backups fail: %v. Set %s to a valid credential, and run:", b.failure, credentialVariables)
-		terminal.Say(o.Out, "  kubectl steading install --bucket "+shellWord(bucketURL(b.settings.Destination)))
+		terminal.Say(o.Out, "  kubectl steading install --bucket "+shellword.QuoteIfNeeded(bucketURL(b.settings.Destination)))
 	}
 	for _, i := range slices.Backward(slices.Sorted(maps.Keys(b.unusable))) { // Removing an entry changes the later indexes.
 		d := b.settings.EarlierDestinations[i]

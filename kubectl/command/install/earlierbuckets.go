@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 const (
@@ -84,7 +85,7 @@ func (b bucketPlanner) keeps(ctx context.Context, e earlierBucket, isFormer bool
 	// Keeping a bucket that does not work would make every restore fail.
 	case failed && (isFormer || e.credential == nil && b.changes()):
 		b.warn(earlierBackups, fmt.Sprintf("those in %s can no longer be restored: %v. Nothing is deleted there, and --bucket %s reads them again",
-			where, e.err, shellWord(bucketURL(e.Destination))))
+			where, e.err, shellword.QuoteIfNeeded(bucketURL(e.Destination))))
 		return false
 	case failed && e.credential == nil:
 		b.warn(earlierBackups, fmt.Sprintf("those in %s cannot be restored: %v", where, e.err))

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
-	"strings"
 	"time"
 )
 
@@ -35,14 +33,4 @@ func writeNew(name string, content []byte) error {
 		return errors.Join(err, os.Remove(name))
 	}
 	return nil
-}
-
-var plainWord = regexp.MustCompile(`^[\w.:/%+@-]+$`)
-
-// shellWord quotes text for a printed command.
-func shellWord(text string) string {
-	if plainWord.MatchString(text) {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }

@@ -23,6 +23,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/crossplanechart"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -155,7 +156,7 @@ func (o *Uninstall) planWayBack(ctx context.Context, at *cluster) (*wayBack, err
 		w.Notes = append(w.Notes, "Keep "+file+" out of git. It has the platform's keys and credentials, and no backup can be restored without it.")
 	}
 	if d := v.Settings.Backup.Destination; d.Bucket != "" {
-		install = append(install, "--bucket "+shellWord(bucketURL(d)))
+		install = append(install, "--bucket "+shellword.QuoteIfNeeded(bucketURL(d)))
 	}
 	source, err := w.sourceFlags(at, v)
 	if err != nil {
@@ -225,10 +226,10 @@ func (at *cluster) savedSecrets(v *values, values []byte) (saved savedSecrets, _
 // sourceFlags returns the flags that select the same charts as before.
 func (w *wayBack) sourceFlags(at *cluster, v *values) (flags []string, _ error) {
 	if at.steading.Exists() {
-		flags = append(flags, "--version "+shellWord(at.steading.Version))
+		flags = append(flags, "--version "+shellword.QuoteIfNeeded(at.steading.Version))
 	}
 	if at.steading.ChartAnnotations["steading.dev/flat"] == "true" {
-		flags = append(flags, "--chart "+shellWord("oci://"+registryOf(v, at.steading)+"/steading-chart"))
+		flags = append(flags, "--chart "+shellword.QuoteIfNeeded("oci://"+registryOf(v, at.steading)+"/steading-chart"))
 	}
 	if s := findSecret(at.packageSecrets, registrySecret); s != nil {
 		flags = append(flags, "--registry-config "+w.add(registrySecret, ".json", s.Data[corev1.DockerConfigJsonKey]))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
@@ -39,7 +40,7 @@ func (t *translation) commands() {
 	var later []string
 	for _, script := range []string{start, attach} {
 		if script != "" {
-			later = append(later, "/bin/sh -c "+quote(script))
+			later = append(later, "/bin/sh -c "+shellword.QuoteIfNeeded(script))
 		}
 	}
 	if len(later) > 0 {
@@ -59,11 +60,11 @@ func (t *translation) script(c command) (script string, local bool) {
 	}
 	var parts, waits []string
 	for _, word := range c.words {
-		parts = append(parts, quote(expand(word)))
+		parts = append(parts, shellword.QuoteIfNeeded(expand(word)))
 	}
 	for i, name := range slices.Sorted(maps.Keys(c.parallel)) {
 		one, isLocal := t.script(c.parallel[name])
-		parts, local = append(parts, fmt.Sprintf("/bin/sh -c %s & p%d=$!;", quote(one), i)), local || isLocal
+		parts, local = append(parts, fmt.Sprintf("/bin/sh -c %s & p%d=$!;", shellword.QuoteIfNeeded(one), i)), local || isLocal
 		waits = append(waits, fmt.Sprintf("wait $p%d", i))
 	}
 	script = strings.Join(append(parts, expand(c.line), strings.Join(waits, " && ")), " ")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
@@ -88,7 +89,7 @@ func (t *translation) clone(key string) {
 	}
 	if t.mounted {
 		t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: t.root, Source: "."})
-		t.preamble = "cd " + quote(t.Folder) + " || exit; "
+		t.preamble = "cd " + shellword.QuoteIfNeeded(t.Folder) + " || exit; "
 	}
 }
 

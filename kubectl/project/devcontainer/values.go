@@ -3,7 +3,6 @@ package devcontainer
 import (
 	"bytes"
 	"encoding/json"
-	"regexp"
 	"strings"
 )
 
@@ -74,14 +73,4 @@ func (c *command) UnmarshalJSON(text []byte) error {
 	default:
 		return json.Unmarshal(text, &c.line)
 	}
-}
-
-var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@+-]+$`)
-
-// quote quotes text as a single shell word.
-func quote(text string) string {
-	if plainWord.MatchString(text) {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 var variable = regexp.MustCompile(`\$\{([A-Za-z]+)(?::([^:{}]*)(?::([^{}]*))?)?\}`)
@@ -57,11 +59,11 @@ func inShell(text string) string {
 	done := 0
 	for _, at := range variable.FindAllStringIndex(text, -1) {
 		if parts := variable.FindStringSubmatch(text[at[0]:at[1]]); parts[1] == "containerEnv" && shellName.MatchString(parts[2]) {
-			word.WriteString(quote(text[done:at[0]]) + `${` + parts[2] + `:-` + quote(parts[3]) + `}`)
+			word.WriteString(shellword.QuoteIfNeeded(text[done:at[0]]) + `${` + parts[2] + `:-` + shellword.QuoteIfNeeded(parts[3]) + `}`)
 			done = at[1]
 		}
 	}
-	return word.String() + quote(text[done:])
+	return word.String() + shellword.QuoteIfNeeded(text[done:])
 }
 
 var shellName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)

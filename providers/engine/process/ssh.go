@@ -8,13 +8,15 @@ import (
 	"sync"
 
 	"golang.org/x/crypto/ssh"
+
+	"github.com/steading-dev/steading/internal/shellword"
 )
 
 // commandLine quotes arguments for the user's shell. Every remote command line is built by this function.
 func commandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
-		words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
+		words[i] = shellword.Quote(arg)
 	}
 	return strings.Join(words, " ")
 }

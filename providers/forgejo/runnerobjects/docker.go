@@ -8,6 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
 
@@ -72,14 +73,11 @@ func useDocker(s *settings, c v1alpha1.RunnerConfig) {
 	}
 	options := []string{"--volume=" + caFolder + ":" + caFolder + ":ro"}
 	for _, e := range trust(nil, c.Forge()) {
-		options = append(options, "--env="+quoted(e.Name+"="+e.Value))
+		options = append(options, "--env="+shellword.Quote(e.Name+"="+e.Value))
 	}
 	s.Container.Options = strings.Join(options, " ")
 	s.Container.ValidVolumes = []string{caFolder}
 }
-
-// quoted quotes text as one shell word.
-func quoted(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 
 func emptyDir(name string) corev1.Volume {
 	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/crypto/ssh"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/internal/shellword"
 	"github.com/steading-dev/steading/providers/internal/dockerd"
 	"github.com/steading-dev/steading/test/harness/hosts"
 	"github.com/steading-dev/steading/test/harness/needs"
@@ -82,7 +83,7 @@ func (m machine) start(d dockerd.Daemon) {
 	}
 	words = append(words, "--env=DOCKER_HOST="+dockerd.Host(d.Socket), "node")
 	for _, word := range slices.Concat([]string{"sh", "-c", asKubelet, "sh"}, c.Command, c.Args, []string{"--iptables=false", "--bridge=none"}) {
-		words = append(words, "'"+strings.ReplaceAll(word, "'", `'\''`)+"'")
+		words = append(words, shellword.Quote(word))
 	}
 	probe := "docker exec sidecar " + strings.Join(dockerd.ReadyProbe().Exec.Command, " ")
 	// A probe during startup would take the only CPU from containerd, which has 15 seconds to start.
