@@ -9,6 +9,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/quotaerror"
 )
 
 var errReadOnly = errors.New("your role in this tenant does not allow changes: ask one of its owners")
@@ -37,7 +38,7 @@ func explain(err error) string {
 		return policy
 	case kerrors.IsInvalid(err) && schema != "":
 		return "invalid " + schemaTerms.Replace(schema)
-	case kerrors.IsForbidden(err) && !strings.Contains(text, " quota: "): // A ResourceQuota rejects with the same status as RBAC.
+	case kerrors.IsForbidden(err) && !quotaerror.Any(text): // A ResourceQuota rejects with the same status as RBAC.
 		return errReadOnly.Error()
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, client.ErrTimeout):
 		return "the platform did not respond in time: check the environment's state, and try again"

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"path"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +18,7 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 )
 
 // Resources that several commands read.
@@ -187,7 +187,7 @@ func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer an
 // QuotaIsBusy reports whether err is a transient quota error: requests conflict on the namespace's quota, or the quota has not computed its
 // usage yet after an installation.
 func QuotaIsBusy(err error) bool {
-	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
+	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && quotaerror.Uncounted(err.Error())
 }
 
 // Discard deletes an object that is no longer needed, even if ctx is canceled.

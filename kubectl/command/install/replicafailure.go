@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -17,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/kubectl/command/install/helm"
 )
 
@@ -117,7 +117,7 @@ func (w *replicaWatch) poll(ctx context.Context) error {
 // replicaFailure returns the reason why a ReplicaSet cannot create a pod, or "". It ignores a quota whose usage is still being computed.
 func replicaFailure(rs appsv1.ReplicaSet) string {
 	i := slices.IndexFunc(rs.Status.Conditions, func(c appsv1.ReplicaSetCondition) bool {
-		return c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && !strings.Contains(c.Message, "status unknown for quota")
+		return c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && !quotaerror.Uncounted(c.Message)
 	})
 	if i < 0 {
 		return ""

@@ -2,7 +2,6 @@ package instance
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/runnerobjects"
 )
@@ -215,7 +215,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	case kerrors.IsInvalid(err), kerrors.IsBadRequest(err), kerrors.IsNotFound(err), kerrors.IsRequestEntityTooLargeError(err), meta.IsNoMatchError(err),
 		kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return e.fail(ctx, mg, err)
-	case kerrors.IsForbidden(err) && (strings.Contains(err.Error(), "exceeded quota") || e.o.Clock.Since(mg.CreationTimestamp.Time) > bindingTimeout):
+	case kerrors.IsForbidden(err) && (quotaerror.Exceeded(err.Error()) || e.o.Clock.Since(mg.CreationTimestamp.Time) > bindingTimeout):
 		return e.fail(ctx, mg, err)
 	default:
 		return err

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 )
 
 // A Trial validates a child with a dry run on the API server.
@@ -39,7 +40,7 @@ func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool
 		return false, refused(field, "%s", unknown)
 	case kerrors.IsInvalid(err):
 		return false, refused(field, "%s", message(err))
-	case kerrors.IsForbidden(err) && !strings.Contains(err.Error(), "exceeded quota"):
+	case kerrors.IsForbidden(err) && !quotaerror.Exceeded(err.Error()):
 		return false, errors.Wrapf(err, "the provider does not have permission to create runners in namespace %s", o.GetNamespace())
 	default:
 		return false, nil

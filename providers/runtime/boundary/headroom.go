@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/task"
@@ -38,7 +39,7 @@ func tasks(mgr manager.Manager) source.Source {
 	ends := framework.Changed(func(before, now *v1alpha1.Task) bool {
 		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil ||
 			len(before.Spec.ForProvider.Beside) != len(now.Spec.ForProvider.Beside) ||
-			overQuota.MatchString(now.GetCondition(xpv2.TypeReady).Message)
+			quotaerror.ExcessOf(names.Quota, now.GetCondition(xpv2.TypeReady).Message) != nil
 	})
 	return framework.Watch(mgr, &v1alpha1.Task{}, framework.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }

@@ -3,7 +3,6 @@ package boundary
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
@@ -41,9 +41,6 @@ func mostForSidecars() steading.Resources { return *steading.MustResources("4", 
 
 // ownContainers are the containers that Steading itself may run in a started pod of the runtime or of a service.
 var ownContainers = []string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer, names.SyncContainer, "docker"}
-
-// overQuota matches the error with which the quota rejects a pod. The error lists only those limits of the pod that exceed the quota.
-var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: `)
 
 // showsSidecars maps a pod or a ReplicaSet to its Boundary if its status suggests an injected container.
 func showsSidecars(_ string, obj client.Object) []reconcile.Request {
@@ -78,7 +75,7 @@ func injectedContainers(pod corev1.Pod) []string {
 
 func refusalOf(rs appsv1.ReplicaSet) string {
 	for _, c := range rs.Status.Conditions {
-		if c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && overQuota.MatchString(c.Message) {
+		if c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && quotaerror.ExcessOf(names.Quota, c.Message) != nil {
 			return c.Message
 		}
 	}
@@ -159,21 +156,14 @@ func ownPods(ctx context.Context, from client.Reader, p v1alpha1.BoundaryParamet
 // injectedFromQuotaError returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any
 // other message.
 func injectedFromQuotaError(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
-	m := overQuota.FindStringSubmatch(refusal)
-	if m == nil {
+	over := quotaerror.ExcessOf(names.Quota, refusal)
+	if over == nil {
 		return steading.Resources{}
 	}
+	// The error lists only the limits that exceed the quota. A missing or unparsable amount counts as zero.
 	var asked steading.Resources
-	for pair := range strings.SplitSeq(m[1], ",") {
-		name, amount, _ := strings.Cut(pair, "=")
-		q, _ := resource.ParseQuantity(amount) // An unparsable amount counts as zero.
-		switch name {
-		case string(corev1.ResourceLimitsCPU):
-			asked.CPU = q
-		case string(corev1.ResourceLimitsMemory):
-			asked.Memory = q
-		}
-	}
+	asked.CPU, _ = resource.ParseQuantity(over.Requested[corev1.ResourceLimitsCPU])
+	asked.Memory, _ = resource.ParseQuantity(over.Requested[corev1.ResourceLimitsMemory])
 	return excess(asked, podLimits(template).Add(class.Overhead(c)))
 }
 

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/quotaerror"
 )
 
 // A Workload is an object with a pod template, such as a Deployment or a Job.
@@ -120,7 +121,7 @@ func create(ctx context.Context, c *client.Client, ref client.Ref, object any) e
 // replace another pod.
 func Rejected(err error) bool {
 	if kerrors.IsForbidden(err) {
-		return !client.QuotaIsBusy(err) && !strings.Contains(err.Error(), "exceeded quota")
+		return !client.QuotaIsBusy(err) && !quotaerror.Exceeded(err.Error())
 	}
 	return kerrors.IsInvalid(err) || kerrors.IsBadRequest(err)
 }

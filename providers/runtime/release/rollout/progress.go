@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
@@ -189,7 +190,7 @@ func rejectedPod(message string) Progress {
 		message = podsecurity.ExplainOpenShift(message)
 	}
 	r := Progress{Failing: true, Reason: steading.ReasonDeployFailed, Message: WithRemedy(message)}
-	if strings.Contains(message, "exceeded quota") || strings.Contains(message, "failed quota") {
+	if quotaerror.Exceeded(message) || quotaerror.Unmeasurable(message) {
 		r.Reason = steading.ReasonQuotaExceeded
 	}
 	return r

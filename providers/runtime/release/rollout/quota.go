@@ -2,48 +2,42 @@ package rollout
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 )
 
-// overQuota matches a rejection by the environment's ResourceQuota. The message lists only the exceeded resources.
-var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: ([^ ]+), limited: `)
-
 // sizeOf maps the resources of the ResourceQuota to the Environment fields that determine their limits.
-var sizeOf = map[string]string{"pods": "spec.size.cpu", "limits.cpu": "spec.size.cpu", "limits.memory": "spec.size.memory", "requests.storage": "spec.size.storage"}
-
-// overPriority appears in the rejection of a pod with a system priority class.
-const overPriority = "exceeded quota: " + names.PriorityQuota + ","
+var sizeOf = map[corev1.ResourceName]string{
+	corev1.ResourcePods:            "spec.size.cpu",
+	corev1.ResourceLimitsCPU:       "spec.size.cpu",
+	corev1.ResourceLimitsMemory:    "spec.size.memory",
+	corev1.ResourceRequestsStorage: "spec.size.storage",
+}
 
 // WithRemedy appends a remedy, such as the required size, to a rejection by the environment's quotas.
 func WithRemedy(message string) string {
-	if strings.Contains(message, overPriority) {
+	if quotaerror.ExcessOf(names.PriorityQuota, message) != nil {
 		return message + ": set another priorityClassName, or none; this priority class is reserved for cluster-critical pods"
 	}
-	m := overQuota.FindStringSubmatch(message)
-	if m == nil {
+	over := quotaerror.ExcessOf(names.Quota, message)
+	if over == nil {
 		return message
 	}
-	used := strings.Split(m[2], ",")
 	least := map[string]resource.Quantity{}
-	for _, requested := range strings.Split(m[1], ",") {
-		name, amount, _ := strings.Cut(requested, "=")
-		field, ok := sizeOf[name]
-		if !ok {
+	for name, field := range sizeOf {
+		requested, used := over.Requested[name], over.Used[name]
+		if requested == "" || used == "" {
 			continue
 		}
-		i := slices.IndexFunc(used, func(u string) bool { return strings.HasPrefix(u, name+"=") })
-		if i < 0 {
-			continue
-		}
-		need := sum(amount, used[i][len(name)+1:])
-		if name == "pods" {
+		need := sum(requested, used)
+		if name == corev1.ResourcePods {
 			need = *resource.NewMilliQuantity(need.Value()*v1alpha1.PodCPU, resource.DecimalSI)
 		}
 		if have, ok := least[field]; !ok || need.Cmp(have) > 0 {
