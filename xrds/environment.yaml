@@ -3886,6 +3886,11 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              lastRefusalTemporary:
+                description: |-
+                  LastRefusalTemporary is true if admission's most recent refusal ends without any action, once other environments run with their
+                  lowered sizes. It keeps its value after the refusal has ended, so read it only while the condition Admitted reports a refusal.
+                type: boolean
               mcpURL:
                 description: |-
                   MCPURL is the URL that you add to an MCP client to let a coding agent work in this environment. Absent unless the operator has

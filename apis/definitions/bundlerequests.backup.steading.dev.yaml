@@ -96,6 +96,8 @@ schema:
           - Failed
           - Skipped
           type: string
+        reason:
+          type: string
       type: object
   type: object
 version: v1alpha1

@@ -130,6 +130,8 @@ schema:
             notIncluded:
               items:
                 properties:
+                  dataMissing:
+                    type: boolean
                   message:
                     type: string
                   name:
@@ -318,6 +320,8 @@ schema:
             notIncluded:
               items:
                 properties:
+                  dataMissing:
+                    type: boolean
                   message:
                     type: string
                   name:

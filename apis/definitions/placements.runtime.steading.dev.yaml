@@ -473,6 +473,8 @@ schema:
                   type: boolean
                 reason:
                   type: string
+                temporary:
+                  type: boolean
               type: object
             schedule:
               properties:

@@ -411,6 +411,8 @@ schema:
                 notIncluded:
                   items:
                     properties:
+                      dataMissing:
+                        type: boolean
                       message:
                         type: string
                       name:

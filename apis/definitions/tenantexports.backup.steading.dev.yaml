@@ -146,6 +146,8 @@ schema:
               notIncluded:
                 items:
                   properties:
+                    dataMissing:
+                      type: boolean
                     message:
                       type: string
                     name:

@@ -149,6 +149,8 @@ schema:
               notIncluded:
                 items:
                   properties:
+                    dataMissing:
+                      type: boolean
                     message:
                       type: string
                     name:
@@ -266,6 +268,8 @@ schema:
         notIncluded:
           items:
             properties:
+              dataMissing:
+                type: boolean
               message:
                 type: string
               name:
@@ -368,6 +372,8 @@ schema:
             notIncluded:
               items:
                 properties:
+                  dataMissing:
+                    type: boolean
                   message:
                     type: string
                   name:

@@ -1618,6 +1618,8 @@ schema:
                 type: string
             type: object
           type: array
+        lastRefusalTemporary:
+          type: boolean
         mcpURL:
           type: string
         message:

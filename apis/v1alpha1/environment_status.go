@@ -63,6 +63,11 @@ type EnvironmentStatus struct {
 	// +optional
 	Stale bool `json:"stale,omitempty"`
 
+	// LastRefusalTemporary is true if admission's most recent refusal ends without any action, once other environments run with their
+	// lowered sizes. It keeps its value after the refusal has ended, so read it only while the condition Admitted reports a refusal.
+	// +optional
+	LastRefusalTemporary bool `json:"lastRefusalTemporary,omitempty"`
+
 	// Rollback explains why the last change of the runtime or the services was rolled back. Absent once another change is attempted.
 	// +optional
 	Rollback *Rollback `json:"rollback,omitempty"`

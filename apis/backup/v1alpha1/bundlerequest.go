@@ -1,6 +1,7 @@
 package v1alpha1
 
 import (
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -58,11 +59,17 @@ const (
 	RequestFile BundleRequestType = "File"
 )
 
+// ReasonNoPath is the reason of a failed BundleRequest or TenantRestore whose selection matches nothing in the backup.
+const ReasonNoPath xpv2.ConditionReason = "NoPath"
+
 // BundleRequestStatus is the progress and the result of a BundleRequest.
 type BundleRequestStatus struct {
 	// Phase is Pending, Running, Complete or Failed.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
+	// Reason is the cause of a failure, such as NoPath or AnotherPerson. It is absent if the cause is not classified.
+	// +optional
+	Reason xpv2.ConditionReason `json:"reason,omitempty"`
 	// Message describes the current activity, or the failure.
 	// +optional
 	Message string `json:"message,omitempty"`

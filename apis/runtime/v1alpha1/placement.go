@@ -326,6 +326,9 @@ type Refusal struct {
 	// Placing is true if the request failed because no context was available, rather than because of the quota.
 	// +optional
 	Placing bool `json:"placing,omitempty"`
+	// Temporary is true if the request will fit into the quota once other environments run with their lowered sizes.
+	// +optional
+	Temporary bool `json:"temporary,omitempty"`
 }
 
 // TenantSettings are the tenant's settings that an environment's other parts need.

@@ -440,6 +440,9 @@ type Omission struct {
 	Reason string `json:"reason"`
 	// Message is a human-readable explanation.
 	Message string `json:"message"`
+	// DataMissing is true if the reason is ServerBroken, and the backup does not contain the server's volumes in place of its dump.
+	// +optional
+	DataMissing bool `json:"dataMissing,omitempty"`
 }
 
 // StepObservation is the progress of a step.

@@ -241,6 +241,10 @@ spec:
                 - Failed
                 - Skipped
                 type: string
+              reason:
+                description: Reason is the cause of a failure, such as NoPath or AnotherPerson.
+                  It is absent if the cause is not classified.
+                type: string
             type: object
         required:
         - spec

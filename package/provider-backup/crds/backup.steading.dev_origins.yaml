@@ -334,6 +334,11 @@ spec:
                       description: An Omission is something that an export or a restore
                         leaves out.
                       properties:
+                        dataMissing:
+                          description: DataMissing is true if the reason is ServerBroken,
+                            and the backup does not contain the server's volumes in
+                            place of its dump.
+                          type: boolean
                         message:
                           description: Message is a human-readable explanation.
                           type: string
@@ -750,6 +755,11 @@ spec:
                       description: An Omission is something that an export or a restore
                         leaves out.
                       properties:
+                        dataMissing:
+                          description: DataMissing is true if the reason is ServerBroken,
+                            and the backup does not contain the server's volumes in
+                            place of its dump.
+                          type: boolean
                         message:
                           description: Message is a human-readable explanation.
                           type: string

@@ -1191,6 +1191,11 @@ spec:
                         description: Reason is one of the reasons of the Admitted
                           and Placed conditions.
                         type: string
+                      temporary:
+                        description: Temporary is true if the request will fit into
+                          the quota once other environments run with their lowered
+                          sizes.
+                        type: boolean
                     required:
                     - message
                     - reason

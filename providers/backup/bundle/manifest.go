@@ -131,6 +131,8 @@ type Omission struct {
 	Name    string `json:"name"`
 	Reason  string `json:"reason"`
 	Message string `json:"message,omitempty"`
+	// DataMissing is true for the dump of a broken server if the bundle does not contain the server's volumes instead.
+	DataMissing bool `json:"dataMissing,omitempty"`
 }
 
 // Size returns the stored size of the bundle's own files in bytes.
