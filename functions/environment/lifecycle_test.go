@@ -482,6 +482,26 @@ func TestPlacementRefusalIsTheStatusMessage(t *testing.T) {
 	}
 }
 
+func TestTheStatusReportsWhetherTheLastRefusalWasTemporary(t *testing.T) {
+	l := begin(t, running())
+	for i, step := range []struct {
+		refusal *runtimev1.Refusal
+		want    bool
+	}{
+		{&runtimev1.Refusal{Reason: string(steading.ReasonOverTenantTotal), Message: "too large", Temporary: true}, true},
+		{nil, true},
+		{&runtimev1.Refusal{Reason: string(steading.ReasonOverTenantTotal), Message: "too large"}, false},
+	} {
+		edit(t, l.in, placement, func(p *runtimev1.Placement) {
+			p.Status.AtProvider.DecidedGeneration, p.Status.AtProvider.Refusal = p.Generation, step.refusal
+		})
+		l.run()
+		if got := l.status().LastRefusalTemporary; got != step.want {
+			t.Errorf("step %d: got %t, want %t", i, got, step.want)
+		}
+	}
+}
+
 func TestARestartByTheKubeletIsNotReportedAsADeployment(t *testing.T) {
 	for revision, event := range map[int64]string{1: "Recovering", 2: "Provisioning"} {
 		l := provisioned(t)

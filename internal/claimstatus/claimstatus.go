@@ -5,7 +5,6 @@ package claimstatus
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -61,10 +60,6 @@ func Phase[P ~string](claim metav1.Object, reported P) P {
 // and the current plugin matches it on platforms that have no status.stale.
 const StalePrefix = "this is as it was seen last"
 
-// AwaitsRoomPhrase is part of the message of a refusal that ends by itself, once other environments run with their lowered sizes.
+// AwaitsRoomPhrase is part of the message of a temporary refusal. Do not change it: plugins up to v0.9.0 match it, and the current plugin
+// matches it on platforms that have no status.lastRefusalTemporary.
 const AwaitsRoomPhrase = "waiting for other environments to finish shrinking"
-
-// AwaitsRoom reports whether an environment's refusal ends by itself. Such a refusal has the same reason as a lasting one.
-func AwaitsRoom(status xpv2.ConditionedStatus) bool {
-	return strings.Contains(status.GetCondition(steading.ConditionAdmitted).Message, AwaitsRoomPhrase)
-}

@@ -107,10 +107,15 @@ func Placed(e *observed.Environment) xpv2.Condition {
 	}
 }
 
-// SetStatus adds the plan, and the granted context and size, to the status.
+// SetStatus adds the plan, whether a refusal is temporary, and the granted context and size, to the status.
 func SetStatus(e *observed.Environment, st *steading.EnvironmentStatus) {
 	st.Plan = e.Admission().Plan
 	st.PlanVerdict = e.Admission().PlanVerdict
+	// Crossplane copies a claim's fields before its conditions. If the field were cleared, an ending refusal would briefly appear to last.
+	st.LastRefusalTemporary = e.Status.LastRefusalTemporary
+	if r := e.Refusal(); r != nil {
+		st.LastRefusalTemporary = r.Temporary
+	}
 	if !e.IsPlaced() {
 		return
 	}

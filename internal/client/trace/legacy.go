@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// Platforms up to v0.3.0 report some information only in message text, which later versions also report in status fields. This file parses
-// those messages, which cannot change because they are already released. No other file may parse the platform's messages.
+// Earlier platforms report some information only in message text, which later versions also report in status fields. This file parses
+// those messages, which cannot change because they are already released. No other file may parse the messages in a claim's status.
 
 // PlanResultOf returns the admission result of a planned environment, or nil until the plan is available.
 func PlanResultOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
@@ -34,6 +34,13 @@ func IgnoresPlanFor(draft *steading.Environment) bool {
 // isStale reports whether an environment's cluster is unreachable. The environment's conditions then keep their last values.
 func isStale(status steading.EnvironmentStatus) bool {
 	return status.Stale || strings.HasPrefix(status.Message, claimstatus.StalePrefix)
+}
+
+// AwaitsRoom reports whether admission's refusal of an environment is temporary. Such a refusal has the same reason as a lasting one.
+// Platforms up to v0.9.0 do not set the field.
+func AwaitsRoom(status steading.EnvironmentStatus) bool {
+	admitted := status.GetCondition(steading.ConditionAdmitted)
+	return Fails(admitted) && (status.LastRefusalTemporary || strings.Contains(admitted.Message, claimstatus.AwaitsRoomPhrase))
 }
 
 // isRestoring reports whether a restore has paused an environment.

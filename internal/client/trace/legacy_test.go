@@ -3,6 +3,7 @@ package trace
 import (
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -33,5 +34,31 @@ func TestAStaleEnvironmentIsBroken(t *testing.T) {
 		if got := Summarize(&steading.Environment{Status: status}).State; got != Broken {
 			t.Errorf("%+v is %s", status, got)
 		}
+	}
+}
+
+func TestATemporaryRefusalIsAWait(t *testing.T) {
+	for name, tc := range map[string]struct {
+		temporary bool
+		message   string
+		want      State
+	}{
+		"Field":   {true, "in any words", Waiting},
+		"Earlier": {false, "waiting for other environments to finish shrinking. Until their changes have worked, it is too large", Waiting},
+		"Lasting": {false, "it is too large", Broken},
+	} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{LastRefusalTemporary: tc.temporary}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionAdmitted, Status: "False", Reason: steading.ReasonOverTenantTotal, Message: tc.message})
+		if got := Summarize(e).State; got != tc.want {
+			t.Errorf("%s: got %s, want %s", name, got, tc.want)
+		}
+	}
+}
+
+func TestAnAdmittedEnvironmentDoesNotWaitForRoom(t *testing.T) {
+	status := steading.EnvironmentStatus{LastRefusalTemporary: true}
+	status.SetConditions(xpv2.Condition{Type: steading.ConditionAdmitted, Status: "True", Reason: steading.ReasonGranted})
+	if AwaitsRoom(status) {
+		t.Error("a refusal that has ended counts as a wait")
 	}
 }

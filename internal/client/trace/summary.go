@@ -84,7 +84,7 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	ready := status.GetCondition(xpv2.TypeReady)
 	e, isEnvironment := claim.(*steading.Environment)
 	switch {
-	case claimstatus.AwaitsRoom(status):
+	case isEnvironment && AwaitsRoom(e.Status):
 		return Waiting
 	case isEnvironment && isStale(e.Status), slices.ContainsFunc(status.Conditions, breaksClaim):
 		return Broken

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/claimstatus"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
@@ -159,7 +158,7 @@ func upgradeFailed(e *steading.Environment) bool {
 
 // isRefused reports whether admission has rejected the last change, and will not admit it by itself.
 func isRefused(e *steading.Environment) bool {
-	return refusesChange(e) && !claimstatus.AwaitsRoom(e.Status.ConditionedStatus)
+	return refusesChange(e) && !trace.AwaitsRoom(e.Status)
 }
 
 // refusesChange reports whether admission has rejected the last change, even if the environment keeps running as before.

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 func setFalse(t xpv2.ConditionType, reason xpv2.ConditionReason) func(*steading.Environment) {
@@ -46,14 +45,15 @@ func TestUpFailsAtOnceAfterAFailedUpgrade(t *testing.T) {
 }
 
 func TestUpWaitsForRoomThatAnotherEnvironmentIsAboutToRelease(t *testing.T) {
-	for message, tc := range map[string]struct{ command, want string }{
-		claimstatus.AwaitsRoomPhrase: {"up --timeout 1s", "timed out"},
-		"the quota is exceeded":      {"up", "Correct the cause"},
+	for temporary, tc := range map[bool]struct{ command, want string }{
+		true:  {"up --timeout 1s", "timed out"},
+		false: {"up", "Correct the cause"},
 	} {
 		c := newJobsCluster(t)
 		c.want("up", "shop: db seed tests")
 		c.edit(func(e *steading.Environment) {
-			e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionAdmitted, Status: corev1.ConditionFalse, Reason: steading.ReasonOverTenantTotal, Message: message})
+			e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionAdmitted, Status: corev1.ConditionFalse, Reason: steading.ReasonOverTenantTotal, Message: "too large"})
+			e.Status.LastRefusalTemporary = temporary
 		})
 		c.wantExit(tc.command, 1, tc.want)
 	}

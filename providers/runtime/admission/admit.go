@@ -213,6 +213,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 // excluded, because a volume stays until a user deletes it.
 func untilShrunk(r *v1alpha1.Refusal, name string, over resource.Quantity, kept steading.Resources) *v1alpha1.Refusal {
 	if name != "storage" && over.Cmp(amountOf(kept, name)) <= 0 {
+		r.Temporary = true
 		r.Message = claimstatus.AwaitsRoomPhrase + ". Until their changes have worked, " + r.Message
 	}
 	return r

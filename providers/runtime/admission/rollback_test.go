@@ -30,7 +30,7 @@ func TestARefusalIsTemporaryIfAShrinkingEnvironmentReleasesEnough(t *testing.T) 
 		a := asks("a", sized(sizeOf("4", "32Gi", "16Gi"))).holds("platform").reserves(sizeOf("4", "36Gi", "16Gi"))
 		b := asks("b", sized(sizeOf("4", memory, "16Gi"))).at(time.Second)
 		got := Decide(tenant(budget, with(a, b)))[1].Refusal
-		if got == nil || strings.Contains(got.Message, claimstatus.AwaitsRoomPhrase) != want {
+		if got == nil || got.Temporary != want || strings.Contains(got.Message, claimstatus.AwaitsRoomPhrase) != want {
 			t.Errorf("%s: got %v, want a refusal that is temporary: %t", memory, got, want)
 		}
 	}
