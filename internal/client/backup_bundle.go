@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"filippo.io/age"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
@@ -39,7 +40,7 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 		return err
 	}
 	if q.Status.Phase != backupv1.Complete {
-		return errors.New(q.Status.Message)
+		return bundleRequestError{reason: failureReasonOf(q), message: q.Status.Message}
 	}
 	var a answer.Answer
 	plain, err := age.Decrypt(bytes.NewReader(q.Status.Answer), identity)
@@ -52,6 +53,23 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 	return use(a)
 }
 
+// A bundleRequestError is the failure that provider-backup reported for a BundleRequest.
+type bundleRequestError struct {
+	reason  xpv2.ConditionReason
+	message string
+}
+
+func (e bundleRequestError) Error() string { return e.message }
+
+// failureReasonOf returns the reason of a failed request. Platforms up to v0.9.0 report none, so it derives the reason that
+// [Client.CheckBackupAccess] needs from their message, which cannot change because it is already released.
+func failureReasonOf(q *backupv1.BundleRequest) xpv2.ConditionReason {
+	if q.Status.Reason == "" && strings.Contains(q.Status.Message, "component "+absentComponent) {
+		return backupv1.ReasonNoPath
+	}
+	return q.Status.Reason
+}
+
 // absentComponent names a component that backups do not have.
 const absentComponent = "steading-access-check"
 
@@ -60,7 +78,7 @@ const absentComponent = "steading-access-check"
 func (c *Client) CheckBackupAccess(ctx context.Context, e *steading.Environment, from steading.BackupSource) error {
 	spec := backupv1.BundleRequestSpec{Type: backupv1.RequestList, From: from, Selection: backupv1.Selection{Component: absentComponent}}
 	err := c.RequestBundle(ctx, e, spec, io.Discard, func(answer.Answer) error { return nil })
-	if err != nil && strings.Contains(err.Error(), "component "+absentComponent) {
+	if failed, ok := errors.AsType[bundleRequestError](err); ok && failed.reason == backupv1.ReasonNoPath {
 		return nil
 	}
 	return err

@@ -20,9 +20,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// reasonNoPath is the failure reason of a restore whose path is not in the backup.
-const reasonNoPath = "NoPath"
-
 type restore struct {
 	selection
 	caller    *client.Client
@@ -194,7 +191,7 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 }
 
 func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status backupv1.TenantRestoreStatus) error {
-	if status.Reason == reasonNoPath && o.Component == "" {
+	if status.Reason == backupv1.ReasonNoPath && o.Component == "" {
 		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path DIRECTORY", e.Name, status.Message, client.NameOf(e))
 	}
 	if status.Phase != backupv1.Complete {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"filippo.io/age"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -117,6 +118,15 @@ func TestAListingComesFromTheNewestBackupThatHasThePath(t *testing.T) {
 		a := w.answerOf(w.ask("list"+path, v1alpha1.BundleRequestSpec{Type: v1alpha1.RequestList, Selection: v1alpha1.Selection{Path: path}}))
 		if len(a.Files) != 1 || a.Export+" "+a.Files[0].Path != want {
 			t.Errorf("%q: %+v, want %s", path, a, want)
+		}
+	}
+}
+
+func TestOnlyABackupThatWasOpenedFailsWithNoPath(t *testing.T) {
+	for export, want := range map[string]xpv2.ConditionReason{"first": v1alpha1.ReasonNoPath, "": v1alpha1.ReasonNoPath, "absent": "BundleNotFound"} {
+		spec := v1alpha1.BundleRequestSpec{From: steading.BackupSource{Export: export}, Selection: v1alpha1.Selection{Component: "db"}}
+		if s := newWorld(t).ask("list", spec).Status; s.Reason != want {
+			t.Errorf("%q: got %+v, want the reason %s", export, s, want)
 		}
 	}
 }

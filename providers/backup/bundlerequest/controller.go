@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
@@ -172,7 +173,9 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 		}
 		return status, min(max(age/2, firstPoll), lastPoll)
 	case j.err != nil:
-		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: framework.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, requestTTL
+		return v1alpha1.BundleRequestStatus{
+			Phase: v1alpha1.Failed, Reason: failure.Reason(j.err), Message: framework.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now)),
+		}, requestTTL
 	default:
 		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Complete, Answer: j.answer, CompletedAt: new(metav1.NewTime(now))}, requestTTL
 	}

@@ -24,7 +24,6 @@ const (
 	// NotOnKubernetes is the reason for skipping an environment that runs on a machine.
 	NotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
 	ClaimDiffers    xpv2.ConditionReason = "ClaimDiffers"
-	NoPath          xpv2.ConditionReason = "NoPath"
 	// SharedBucket is the reason for rejecting a copy of an environment that would use the same S3 objects as its source.
 	SharedBucket xpv2.ConditionReason = "SharedBucket"
 	// AnotherPerson is the reason for denying a member access to an environment or a backup.
@@ -59,7 +58,7 @@ func Reason(err error) xpv2.ConditionReason {
 	case errors.Is(err, catalog.ErrAnotherPerson):
 		return AnotherPerson
 	case errors.Is(err, catalog.ErrNoPath):
-		return NoPath
+		return v1alpha1.ReasonNoPath
 	case errors.Is(err, httptransport.ErrFull):
 		return mover.StoreRefused
 	case errors.Is(err, bucket.ErrUploadLost):

@@ -46,7 +46,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 		return err
 	}
 	if found.Mounted && !r.spec.Overwrite {
-		return failure.New(failure.NoPath, "%s is a whole volume, so a copy cannot be restored next to it: specify a file or directory in the volume, or overwrite the volume", r.spec.Path)
+		return failure.New(v1alpha1.ReasonNoPath, "%s is a whole volume, so a copy cannot be restored next to it: specify a file or directory in the volume, or overwrite the volume", r.spec.Path)
 	}
 	// Pass Fits an artifact without size and chart: a single path needs neither room for the whole volume nor the same chart.
 	m := found.Bundle.Manifest
