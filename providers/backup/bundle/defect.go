@@ -1,18 +1,11 @@
 package bundle
 
 import (
-	"strings"
-
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-const (
-	// SafetyAnnotation marks the manifest of a safety copy.
-	SafetyAnnotation = "safety"
-	// LacksData is the end of an omitted dump's message if the bundle does not contain the volume instead. Stored manifests contain this
-	// exact text.
-	LacksData = "the bundle lacks its data"
-)
+// SafetyAnnotation marks the manifest of a safety copy.
+const SafetyAnnotation = "safety"
 
 // A Defect describes a data store, such as a volume or database, that is missing from a bundle but should have been included.
 type Defect struct {
@@ -28,7 +21,7 @@ func (m Manifest) Defect() (worst *Defect) {
 	for _, o := range m.NotIncluded {
 		broken := o.Reason == string(steading.ReasonServerBroken)
 		switch {
-		case o.OfMissingVolume(), broken && strings.HasSuffix(o.Message, LacksData):
+		case o.OfMissingVolume(), broken && o.DataMissing:
 			return &Defect{Omission: o, Partial: true}
 		case o.Reason == string(steading.ReasonRestoreUnfinished):
 			worst = &Defect{Omission: o, Partial: true}

@@ -216,5 +216,6 @@ func parseManifest(plain []byte) (Manifest, error) {
 	if err := json.Unmarshal(plain, &m); err != nil {
 		return Manifest{}, refuse(BundleInvalid, "cannot read the manifest: %v", err)
 	}
+	convertLegacyOmissions(m.NotIncluded)
 	return m, m.validate()
 }

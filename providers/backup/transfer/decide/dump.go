@@ -129,11 +129,12 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 		return false
 	}
 	instead := "its volumes are copied as they are"
-	if mustKeepRunning(s) || WithoutVolume(s) || s.Declaration.External() {
+	missing := mustKeepRunning(s) || WithoutVolume(s) || s.Declaration.External()
+	if missing {
 		instead = bundle.LacksData
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
-		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: strings.TrimSuffix(why, ".") + "; " + instead,
+		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: strings.TrimSuffix(why, ".") + "; " + instead, DataMissing: missing,
 	})
 	return true
 }

@@ -96,6 +96,17 @@ func TestAFailingServerIsSavedAsFilesIfPossible(t *testing.T) {
 	}
 }
 
+func TestAnOmittedDumpRecordsWhetherItsDataIsMissing(t *testing.T) {
+	for recipe, want := range map[string]bool{datastores.Postgres: false, datastores.OpenBao: true} {
+		in, p := inventoryOf(recipe), &v1alpha1.Progress{}
+		LeaveOut(p, in.Stores[len(in.Stores)-1], "it fails")
+		// Releases up to v0.9.0 read only the text.
+		if o := p.NotIncluded[0]; o.DataMissing != want || strings.HasSuffix(o.Message, "the bundle lacks its data") != want {
+			t.Errorf("%s: got %+v, want missing data: %t", recipe, o, want)
+		}
+	}
+}
+
 func TestWhichStoresStartBesideTheHome(t *testing.T) {
 	for recipes, want := range map[string]string{
 		"":                             "[]",
