@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/claimstatus"
 	"github.com/steading-dev/steading/internal/client"
@@ -16,6 +18,8 @@ import (
 type Problem struct {
 	Message string `json:"message"`
 	Advice  string `json:"advice,omitempty"`
+	// ReplacesMessage is true if the claim's status message reports the same problem in other words, and need not be shown too.
+	ReplacesMessage bool `json:"-"`
 }
 
 // zombieTimeout is how long Forgejo and Gitea show a job without a runner as running, by default and at most.
@@ -41,9 +45,16 @@ func (c *Chain) FindProblems(ctx context.Context, caller *client.Client) {
 		}
 		c.Problems = append(c.Problems, c.restoreProblems(ctx, caller, claim)...)
 		if client.ExpiresSoon(claim, time.Now()) {
-			c.Problems = append(c.Problems, Problem{Message: caller.ExpiryWarning(ctx, claim)})
+			c.Problems = append(c.Problems, Problem{Message: caller.ExpiryWarning(ctx, claim), ReplacesMessage: announcesOnlyExpiry(claim.Status)})
 		}
 	}
+}
+
+// announcesOnlyExpiry reports whether the status message is the notice of an expiry. During the last day, only the message of a condition
+// takes precedence over that notice. The notice of an overdue expiry also explains the new date.
+func announcesOnlyExpiry(status steading.EnvironmentStatus) bool {
+	ofCondition := slices.ContainsFunc(status.Conditions, func(c xpv2.Condition) bool { return c.Message == status.Message })
+	return status.Schedule != nil && status.Schedule.Expiring && !status.Schedule.Overdue && !ofCondition
 }
 
 // conditionProblems returns the problems that the conditions report. A deleted claim has none, because its conditions are outdated.

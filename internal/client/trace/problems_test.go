@@ -233,6 +233,33 @@ func TestProblemsWithoutAConditionAreReported(t *testing.T) {
 	}
 }
 
+func TestTheExpiryWarningReplacesOnlyTheNoticeOfThatExpiry(t *testing.T) {
+	const message = "in any words"
+	api := httptest.NewServer(http.NotFoundHandler())
+	defer api.Close()
+	paused := xpv2.Condition{Type: steading.ConditionPaused, Status: "True", Reason: steading.ReasonHeld, Message: message}
+	for name, tc := range map[string]struct {
+		schedule   steading.ScheduleStatus
+		conditions []xpv2.Condition
+		want       bool
+	}{
+		"LastDay": {schedule: steading.ScheduleStatus{Expiring: true}, want: true},
+		"Earlier": {},
+		"Overdue": {schedule: steading.ScheduleStatus{Expiring: true, Overdue: true}},
+		"Paused":  {schedule: steading.ScheduleStatus{Expiring: true}, conditions: []xpv2.Condition{paused}},
+	} {
+		e, _ := readyClaim(steading.EnvironmentKind, tc.conditions...).(*steading.Environment)
+		e.Namespace = names.TenantNamespace("acme")
+		tc.schedule.ExpiresAt = new(metav1.NewTime(time.Now().Add(time.Hour)))
+		e.Status.Schedule, e.Status.Message = &tc.schedule, message
+		c := &Chain{Claim: e}
+		c.FindProblems(t.Context(), client.For(&rest.Config{Host: api.URL}, ""))
+		if got := slices.ContainsFunc(c.Problems, func(p Problem) bool { return p.ReplacesMessage }); got != tc.want {
+			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
 func TestAPoolReportsAJobThatMayStillHang(t *testing.T) {
 	c := &Chain{Claim: readyClaim(steading.RunnerPoolKind), Events: []Event{
 		{Reason: claimstatus.EventJobNotFailed, Time: time.Now(), Message: "recent"},

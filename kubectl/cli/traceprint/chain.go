@@ -71,7 +71,7 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 	}
 	for _, p := range c.Problems {
 		shown = append(shown, p.Message)
-		if strings.Contains(p.Message, note) || strings.HasPrefix(note, expiryPhrase) && strings.Contains(p.Message, expiryPhrase) {
+		if p.ReplacesMessage || strings.Contains(p.Message, note) {
 			note = ""
 		}
 		table.Add("Warning", p.Message)

@@ -8,9 +8,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
-// expiryPhrase starts the status message that announces an expiry. The warning about that expiry has the phrase too, and better advice.
-const expiryPhrase = "expires at "
-
 // Why shows the parts that lead to the cause, and the chain's other problems. If there are none, it shows what was checked.
 func Why(s *terminal.Screen, c *trace.Chain) {
 	switch {

@@ -18,8 +18,8 @@ func TestWhyShowsEachProblemOnceOrElseWhatWasChecked(t *testing.T) {
 	if text := shown(t, 0, Why, c); strings.Contains(text, "No problem") || strings.Count(text, c.Message) != 1 || !strings.Contains(text, "Start the server.") {
 		t.Errorf("with a problem:\n%s", text)
 	}
-	c.Message = "expires at 2027-01-04T12:00:00Z, when its namespace and data are deleted"
-	c.Problems = []trace.Problem{{Message: "acme/web expires at 2027-01-04 12:00 UTC, when its data is deleted"}}
+	c.Message = "the environment expires at 2027-01-04T12:00:00Z, when its namespace and data are deleted"
+	c.Problems = []trace.Problem{{Message: "acme/web expires at 2027-01-04 12:00 UTC, when its data is deleted", ReplacesMessage: true}}
 	if text := shown(t, 0, Why, c); strings.Count(text, "expires at") != 1 {
 		t.Errorf("with an expiry:\n%s", text)
 	}
