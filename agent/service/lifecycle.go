@@ -6,7 +6,7 @@ const (
 	PreStopCommand   = "pre-stop"
 )
 
-// Fields of a container that have [Hooks]. The termination message of a container whose hook has failed begins with the field's name.
+// Fields of a container that have [Hooks]. They are the values of Field in a termination.HookError.
 const (
 	PostStartField = "postStart"
 	PreStopField   = "preStop"

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/steading-dev/steading/agent/termination"
 )
 
 // maxHookOutput is how many bytes from the end of a failed hook's output go into its error.
@@ -28,9 +30,9 @@ func (h Hooks) Run(ctx context.Context, field, self string, log io.Writer) error
 		switch err := cmd.Run(); {
 		case err == nil, errors.Is(err, exec.ErrWaitDelay): // A hook may leave a process running that still has its output open.
 		case ctx.Err() != nil:
-			return fmt.Errorf("%s[%d] did not finish within %d seconds%s", field, i, h.Seconds, output.suffix())
+			return &termination.HookError{Field: field, Index: i, Cause: fmt.Errorf("did not finish within %d seconds%s", h.Seconds, output.suffix())}
 		default:
-			return fmt.Errorf("%s[%d] failed (%w)%s", field, i, err, output.suffix())
+			return &termination.HookError{Field: field, Index: i, Cause: fmt.Errorf("failed (%w)%s", err, output.suffix())}
 		}
 	}
 	return nil

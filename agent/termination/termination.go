@@ -1,4 +1,5 @@
-// Package termination defines the termination messages with which the agent reports that a command does not run again in its pod.
+// Package termination defines the termination messages with which the agent reports that a command does not run again in its pod, or that
+// a hook has failed. The kubelet passes on nothing else from the agent, so these messages are a protocol, and must not change.
 package termination
 
 // Finished is the termination message of a container whose command has completed. The container idles from its next start on.

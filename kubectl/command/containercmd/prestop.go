@@ -9,11 +9,11 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -74,8 +74,11 @@ func preStopFailures(events io.Reader) error {
 		}
 		name := cmp.Or(event.Object.Labels[names.LabelService], names.RuntimeContainer)
 		for _, c := range event.Object.Status.ContainerStatuses {
-			if ended := c.State.Terminated; ended != nil && strings.HasPrefix(ended.Message, service.PreStopField+"[") {
-				failed[name] = fmt.Errorf("%s was stopped, but its hook %s", name, ended.Message)
+			if c.State.Terminated == nil {
+				continue
+			}
+			if hook, ok := termination.ParseHookError(c.State.Terminated.Message); ok && hook.Field == service.PreStopField {
+				failed[name] = fmt.Errorf("%s was stopped, but its hook %w", name, hook)
 			}
 		}
 	}

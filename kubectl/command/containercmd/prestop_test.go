@@ -13,7 +13,7 @@ func TestOnlyAFailedPreStopHookFailsAStop(t *testing.T) {
 		return fmt.Sprintf(`{"object": {"metadata": {"labels": {%q: %q}}, "status": {"containerStatuses": [{"state": {"terminated": {"message": %q}}}]}}}`,
 			names.LabelService, service, message)
 	}
-	harmless := event("job", "finished") + event("web", "") + event("api", "postStart[0] failed (exit status 1)")
+	harmless := event("job", "finished") + event("web", "") + event("app", "preStop[] is in the log") + event("api", "postStart[0] failed (exit status 1)")
 	if err := preStopFailures(strings.NewReader(harmless)); err != nil {
 		t.Errorf("got %v, want no error", err)
 	}
