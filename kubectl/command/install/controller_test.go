@@ -51,9 +51,9 @@ func TestPlanForEachController(t *testing.T) {
 		plan        []string
 	}{
 		"Traefik":       {"", nil, []string{"uses Let's Encrypt", "readTimeout to 1h"}},
-		"ingress-nginx": {"", map[string]string{"nginx.ingress.kubernetes.io/proxy-body-size": "0"}, []string{"uses Let's Encrypt", "no security fixes", "!413"}},
+		"ingress-nginx": {"", map[string]string{"nginx.ingress.kubernetes.io/proxy-body-size": "0"}, []string{"uses Let's Encrypt", "no security fixes", "!status 413"}},
 		"F5 NGINX Ingress Controller": {
-			" --https wildcard", map[string]string{"nginx.org/client-max-body-size": "0"}, []string{"!413", "!WebSockets", "!cert-manager"},
+			" --https wildcard", map[string]string{"nginx.org/client-max-body-size": "0"}, []string{"!status 413", "!WebSockets", "!cert-manager"},
 		},
 		"AWS Load Balancer Controller": {
 			" --https wildcard", map[string]string{"alb.ingress.kubernetes.io/target-type": "ip"}, []string{"group.name", `scheme: "internet-facing"`, "!node ports"},
