@@ -37,7 +37,7 @@ const (
 services:
   web:
     image: %s/local/busybox:1
-    command: [sh, -c, "trap 'echo shutting down; exit' TERM; echo listening; httpd -p 8080 -h /www; sleep 99999 & wait"]
+    command: [sh, -c, "echo listening; httpd -p 8080 -h /www; sleep 99999; echo shutting down"]
     ports: ["8080:8080"]
     volumes: ["data:/www"]
 volumes: {data: {}}
