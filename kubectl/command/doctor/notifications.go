@@ -34,7 +34,7 @@ func evaluateNotifications(tenants []steading.Tenant) finding {
 		case notified.Status == corev1.ConditionTrue:
 			working++
 		default:
-			problems = append(problems, strings.TrimSuffix(fmt.Sprintf("tenant %s is not notified: %s", t.Name, notified.Message), ": "))
+			problems = append(problems, strings.TrimSuffix(fmt.Sprintf("tenant %s may miss notifications: %s", t.Name, notified.Message), ": "))
 		}
 	}
 	switch {

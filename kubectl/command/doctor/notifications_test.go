@@ -25,7 +25,7 @@ func TestNotificationsAreSuggestedAndFailedDeliveriesReported(t *testing.T) {
 		"sent to nobody: set spec.notifications":  {[]steading.Tenant{{}}, trace.Off},
 		"1 of 2 tenants":                          {[]steading.Tenant{{}, notified("True", "")}, trace.Good},
 		"every tenant":                            {[]steading.Tenant{notified("True", "")}, trace.Good},
-		"tenant acme is not notified: HTTP error": {[]steading.Tenant{notified("True", ""), notified("False", "HTTP error")}, trace.Waiting},
+		"tenant acme may miss notifications: HTTP error": {[]steading.Tenant{notified("True", ""), notified("False", "HTTP error")}, trace.Waiting},
 	} {
 		if got := evaluateNotifications(tc.tenants); got.state != tc.state || !strings.Contains(got.text, want) {
 			t.Errorf("got %+v, want %s with %q", got, tc.state, want)

@@ -2,6 +2,7 @@ package notification
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -24,9 +25,12 @@ func notifiedCondition(to settings, failures []string) xpv2.Condition {
 	c := xpv2.Condition{Type: steading.ConditionNotified, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now()}
 	all := slices.Concat(to.faults, failures)
 	listed := strings.Join(all[:min(len(all), maxFaults)], "; ")
+	if rest := len(all) - maxFaults; rest > 0 {
+		listed += fmt.Sprintf("; and %d more", rest)
+	}
 	switch {
 	case len(to.faults) > 0:
-		c.Reason, c.Message = steading.ReasonReceiversInvalid, "Secret "+to.secret+" cannot be used for notifications: "+listed
+		c.Reason, c.Message = steading.ReasonReceiversInvalid, "Secret "+to.secret+", which lists the URLs for notifications, has a problem: "+listed
 	case len(failures) > 0:
 		c.Reason, c.Message = steading.ReasonDeliveryFailed, "a delivery to a URL of Secret "+to.secret+" is being retried: "+listed
 	default:

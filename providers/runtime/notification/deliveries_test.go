@@ -41,8 +41,9 @@ func TestAReceiverThatIsDownForAnHourLosesNothing(t *testing.T) {
 	w.hook.Fail(false)
 	w.run(time.Hour)
 	w.want(strings.Join([]string{
-		"Steading, tenant acme: 2 new problems, 1 solved",
-		"shop: the scheduled backup has failed or is incomplete (ExportFailed). Details: kubectl steading why acme/shop", crashLine, solvedLine,
+		"Steading, tenant acme: 1 new problem, 1 solved",
+		"shop: the scheduled backup has failed or is incomplete (ExportFailed). Details: kubectl steading why acme/shop",
+		solvedLine + " The undelivered notice of 1 January at 01:10 UTC was: it was running, and has failed (ContainerCrashing).",
 	}, "\n"))
 	if c := w.notified(); c.Status != corev1.ConditionTrue || len(mail.Mails()) != 4 {
 		t.Errorf("got the condition %+v and the mails %q", c, mail.Mails())
@@ -102,6 +103,17 @@ func TestAnUnusableSecretIsReportedAndLosesNothing(t *testing.T) {
 		if c := w.notified(); !strings.Contains(c.Message, "it does not exist") {
 			t.Errorf("got the condition %+v", c)
 		}
+	}
+}
+
+func TestAMisspelledKeyIsReportedBesideAHeartbeat(t *testing.T) {
+	data := map[string][]byte{"heartbeat": []byte("https://monitor.example/push")}
+	if faults := parseSettings("chat", data).faults; len(faults) > 0 {
+		t.Errorf("a heartbeat alone has the faults %q", faults)
+	}
+	data["url"] = []byte("https://chat.example/hook")
+	if faults := parseSettings("chat", data).faults; len(faults) != 1 || !strings.Contains(faults[0], "its key url is not used") {
+		t.Errorf("got the faults %q", faults)
 	}
 }
 

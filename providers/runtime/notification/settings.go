@@ -3,6 +3,7 @@ package notification
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -70,10 +71,18 @@ func parseSettings(name string, data map[string][]byte) settings {
 			s.monitor = &m
 		}
 	}
-	if len(s.receivers) == 0 && s.monitor == nil && len(s.faults) == 0 {
+	switch unknown := unknownKeys(data); {
+	case len(s.receivers) > 0, len(s.faults) > 0:
+	case len(unknown) > 0: // A misspelled key would turn off the messages without a warning.
+		s.faults = append(s.faults, fmt.Sprintf("it has no URL in the key %s, and its key %s is not used", names.NotificationURLsKey, unknown[0]))
+	case s.monitor == nil:
 		s.faults = append(s.faults, "it has no URL in the key "+names.NotificationURLsKey+" or "+names.HeartbeatKey)
 	}
 	return s
+}
+
+func unknownKeys(data map[string][]byte) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(data)), func(key string) bool { return key == names.NotificationURLsKey || key == names.HeartbeatKey })
 }
 
 func (s settings) ids() (all []string) {

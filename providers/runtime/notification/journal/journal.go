@@ -51,6 +51,9 @@ type notice struct {
 	Number int64     `json:"number"`
 	Change change    `json:"change"`
 	At     time.Time `json:"at"`
+
+	// missed is the undelivered notice of the beginning of a solved problem. It is set only while a message is composed.
+	missed *notice
 }
 
 // A change is the reason for a notice.

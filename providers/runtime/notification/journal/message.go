@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/internal/problem"
+	"github.com/steading-dev/steading/providers/runtime/notification/findings"
 )
 
 // maxLines limits a message, including its headline. A count of the omitted notices follows.
@@ -17,11 +18,32 @@ const maxLines = 20
 var order = []change{began, unsolved, solved}
 
 func message(tenant string, notices []notice, now time.Time) string {
+	notices = mergeSolved(notices)
 	return compose(tenant, summary(notices, "new problem"), notices, now)
 }
 
 func firstMessage(tenant string, notices []notice, now time.Time) string {
+	notices = mergeSolved(notices)
 	return compose(tenant, "notifications are set up, "+cmp.Or(summary(notices, "current problem"), "and there is nothing to report"), notices, now)
+}
+
+// mergeSolved removes the notices of a problem that a later notice reports as solved, as happens after a receiver's outage. If the receiver
+// has missed the problem's beginning, the remaining notice describes the problem too.
+func mergeSolved(notices []notice) (merged []notice) {
+	solvedAt := map[findings.Key]int{}
+	for _, n := range slices.Backward(notices) {
+		i, isSolved := solvedAt[n.Key]
+		switch {
+		case n.Change == solved:
+			solvedAt[n.Key] = len(merged)
+			merged = append(merged, n)
+		case !isSolved:
+			merged = append(merged, n)
+		case n.Change == began:
+			merged[i].missed = &n
+		}
+	}
+	return merged
 }
 
 // summary counts the notices. noun describes a problem that has begun.

@@ -32,6 +32,8 @@ var sentences = map[problem.Topic]struct{ present, solved string }{
 	problem.EnvironmentFailed:   {"it was running, and has failed", "it is running again"},
 }
 
+const timeFormat = "2 January at 15:04 UTC"
+
 var (
 	// unsafe matches the characters with which a name could mention a channel, form a link or add markup.
 	unsafe = regexp.MustCompile(`[^a-zA-Z0-9-]`)
@@ -40,22 +42,31 @@ var (
 )
 
 func (n notice) line(tenant string, now time.Time) string {
-	if n.Change == solved {
+	switch {
+	case n.missed != nil:
+		return fmt.Sprintf("Solved: %s: %s. The undelivered notice of %s was: %s.",
+			n.subject(), sentences[n.Topic].solved, n.missed.At.UTC().Format(timeFormat), n.missed.describe(now))
+	case n.Change == solved:
 		return fmt.Sprintf("Solved: %s: %s.", n.subject(), sentences[n.Topic].solved)
 	}
-	verb := "expires"
-	if now.After(n.Deadline) && n.Topic != problem.EnvironmentExpiring { // An overdue environment still exists.
-		verb = "expired"
-	}
-	text := strings.Replace(sentences[n.Topic].present, "{expires}", verb+n.Deadline.UTC().Format(" on 2 January at 15:04 UTC"), 1)
-	if !isExpiry(n.Problem) && plainReason.MatchString(string(n.Reason)) {
-		text += " (" + string(n.Reason) + ")"
-	}
-	line := fmt.Sprintf("%s: %s. Details: kubectl steading %s", n.subject(), text, n.command(tenant))
+	line := fmt.Sprintf("%s: %s. Details: kubectl steading %s", n.subject(), n.describe(now), n.command(tenant))
 	if n.Change == unsolved {
 		return "Unsolved: " + line
 	}
 	return line
+}
+
+// describe returns the sentence about the problem, without its subject.
+func (n notice) describe(now time.Time) string {
+	verb := "expires"
+	if now.After(n.Deadline) && n.Topic != problem.EnvironmentExpiring { // An overdue environment still exists.
+		verb = "expired"
+	}
+	text := strings.Replace(sentences[n.Topic].present, "{expires}", verb+" on "+n.Deadline.UTC().Format(timeFormat), 1)
+	if !isExpiry(n.Problem) && plainReason.MatchString(string(n.Reason)) {
+		text += " (" + string(n.Reason) + ")"
+	}
+	return text
 }
 
 func (n notice) safeName() string {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"net/textproto"
 	"syscall"
 )
@@ -23,6 +24,8 @@ func describe(err error, otherwise string) error {
 		return errors.New("the server's certificate is from an unknown authority, which the chart's value outbound.caBundle can add")
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return errors.New("the server's certificate has expired, or is for another host")
+	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, &tls.RecordHeaderError{}):
+		return errors.New("the server does not use TLS on that port")
 	case errors.As(err, new(*net.DNSError)):
 		return errors.New("the hostname cannot be resolved")
 	case errors.Is(err, syscall.ECONNREFUSED):
