@@ -195,6 +195,9 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	case !busy && due.At.IsZero() && dueAfter(last).Missed > 0:
 		p.failing++
 		p.problemOf(c.Name, steading.ReasonWindowMissed, "environment %s missed its last scheduled backup; create a TenantExport, or wait for the next scheduled backup", c.Name)
+	case last != nil && last.defect() != nil && last.defect().Reason == string(steading.ReasonHookFailed):
+		p.failing++
+		p.problemOf(c.Name, steading.ReasonHookFailed, "%s failed during TenantExport %s: %s", last.defect().Name, last.Export.Name, last.defect().Message)
 	case last != nil && last.defect() != nil:
 		p.failing++
 		o := last.defect()
