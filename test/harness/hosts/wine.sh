@@ -23,6 +23,8 @@ apt-get "$@" install --yes --download-only --no-install-recommends base-files co
 for deb in debs/base-files_*.deb debs/*.deb; do
 	dpkg-deb --fsys-tarfile "$deb" | tar -x -C "$out.partial" --keep-directory-symlink --exclude=./usr/share/doc --exclude=./usr/share/locale --exclude=./usr/share/man
 done
+# The package's script adds zlib to Wine's libraries.
+dpkg-deb --ctrl-tarfile debs/libwine_*.deb | tar -xO ./postinst | /usr/sbin/chroot "$out.partial" /bin/sh -s configure
 echo '127.0.0.1 localhost login.localhost' >"$out.partial/etc/hosts"
 echo 'hosts: files' >"$out.partial/etc/nsswitch.conf"
 mkdir -p "$out.partial/wine"

@@ -175,6 +175,7 @@ func (s *shop) wantEverything(t *testing.T) {
 		}
 	}
 	for name := range strings.FieldsSeq(complete) {
-		s.await(t, "kubectl steading bundles verify outage/"+name, "")
+		directory, _, _ := strings.Cut(name, ".") // The TenantExport of a safety copy has a suffix.
+		s.await(t, "kubectl steading bundles verify outage/"+directory, "")
 	}
 }
