@@ -277,7 +277,7 @@ func (m *team) wantLogsAfterAStop() {
 	const preview = monthTenant + "/shop-pr-7"
 	m.owner.Run(m.T, "stop", preview)
 	for _, user := range []harness.PluginUser{m.owner, m.member} {
-		user.Want(m.T, "logs "+preview, 0, "from before the stop", "listening shutting down")
+		user.Want(m.T, "logs "+preview, 0, "from before the stop", "listening", "shutting down")
 	}
 	m.owner.Run(m.T, "start", preview)
 	suite.WantGone(m.T, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.EnvironmentNamespace(monthTenant, "shop-pr-7"), Name: stoppedlog.ConfigMap}})
