@@ -12,7 +12,7 @@ import (
 // unaligned lists the tool directories, or single modules in a directory, that may use other module versions than Steading's go.mod. These
 // differences cause no additional compilation in "make up".
 var unaligned = []string{
-	"argocd", "external-secrets", "function-patch-and-transform", "provider-kubernetes", // Written for older Kubernetes libraries.
+	"argocd", "external-secrets", "function-patch-and-transform", "metrics-server", "provider-kubernetes", // Written for older Kubernetes libraries.
 	"argocd-newest", "crossplane-newest", // Built with a newer Go, so they share no compiled packages.
 	"gitea-runner",                            // Only make forge and its tests build it.
 	"buildkit",                                // Needs a newer gRPC and containerd.
