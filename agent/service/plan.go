@@ -61,6 +61,8 @@ func KeptFolder(name, at string) string {
 const (
 	// ChangeVariable identifies the current version of a one-off service. The service's command runs once for each value.
 	ChangeVariable = "STEADING_CHANGE"
+	// RevisionVariable is never read. It refers to a key of the service's Secret, so that the kubelet starts no container of another revision.
+	RevisionVariable = "STEADING_REVISION"
 	// RestartVariable changes whenever a user requests a restart of only this container.
 	RestartVariable = "STEADING_RESTART"
 	// RetriesVariable is how often the command of a one-off service is retried after a failure. If it is unset, there is no limit.

@@ -71,6 +71,7 @@ var features = []Feature{
 	// These features only select the form of the pods. Every claim also runs without them.
 	{Name: runtimev1.FeatureSingleCopy, Since: "0.8.0"},
 	{Name: runtimev1.FeatureTrustStores, Since: "0.8.0"},
+	{Name: runtimev1.FeatureRevisionKey, Since: "0.10.0"},
 }
 
 // UsedBy returns the features that a claim needs, oldest first.

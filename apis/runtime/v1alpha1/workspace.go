@@ -72,6 +72,8 @@ const (
 	// FeatureTrustStores means that the agent in the chart's pods adds an egress proxy's CA to an image's trust stores. It was added in
 	// chart 0.8.0.
 	FeatureTrustStores ChartFeature = "trust-stores"
+	// FeatureRevisionKey means that a one-off container starts only with the Secret of its own revision. It was added in chart 0.10.0.
+	FeatureRevisionKey ChartFeature = "revision-key"
 )
 
 // NeedsWorkloads reports whether a container has a field that only a chart with [FeatureWorkloads] can run.

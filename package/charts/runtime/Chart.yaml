@@ -8,5 +8,5 @@ home: https://github.com/steading-dev/steading
 sources:
 - https://github.com/steading-dev/steading/tree/main/package/charts/runtime
 annotations:
-  steading.dev/supports: workspace,docker-like,services,workloads,compose-like,lifecycle-hooks,retries,unset-env,ulimits,docker-resolver,single-copy,trust-stores
+  steading.dev/supports: workspace,docker-like,services,workloads,compose-like,lifecycle-hooks,retries,unset-env,ulimits,docker-resolver,single-copy,trust-stores,revision-key
   steading.dev/min-version: v0.5.0

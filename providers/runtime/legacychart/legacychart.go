@@ -21,6 +21,7 @@ func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (m
 	if !slices.Contains(features, v1alpha1.FeatureTrustStores) { // Before chart 0.8.0, only variables refer to the CA.
 		in.Site.ProxyCA = ""
 	}
+	in.NoRevisionKey = !slices.Contains(features, v1alpha1.FeatureRevisionKey)
 	switch {
 	case slices.Contains(features, v1alpha1.FeatureComposeLike): // Chart 0.5.0 or later.
 		if err := override(&in, own); err != nil {

@@ -129,7 +129,8 @@ func valuesOf03(in stackpods.Input) (templateValues, error) {
 	// Pass only some of the inputs. Chart 0.3.0 adds images, the docker sidecar and the git credential itself, and does not support the
 	// remaining inputs.
 	built, err := stackpods.Build(stackpods.Input{
-		Tenant: in.Tenant, Environment: in.Environment, Workspace: in.Workspace, Stopped: in.Stopped,
+		NoRevisionKey: true,
+		Tenant:        in.Tenant, Environment: in.Environment, Workspace: in.Workspace, Stopped: in.Stopped,
 		Facts: in.Facts, Settings: in.Settings, Renewals: in.Renewals, Restarts: v1alpha1.Restarts{Asked: in.Restarts.Asked},
 		Convert: func(d *stackpods.Draft) {
 			in.Convert(d)

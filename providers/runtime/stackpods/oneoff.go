@@ -40,6 +40,21 @@ func (p *pod) oneOffVariables() []corev1.EnvVar {
 	return all
 }
 
+// requireOwnSecret makes a one-off container depend on a key that only the Secret of the pod's revision has. Helm updates the Secret before
+// the Deployment, and a reboot may come between the two. The old container would then start with the new change, run the old command, and
+// record that change as completed, so that the new command would never run.
+func (p *pod) requireOwnSecret() {
+	key := "revision." + p.revision
+	for _, containers := range [][]corev1.Container{p.spec.InitContainers, p.spec.Containers} {
+		for i, c := range containers {
+			if slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == service.ChangeVariable }) {
+				p.data[key] = []byte(p.revision)
+				containers[i].Env = append(slices.Clone(c.Env), p.fromSecret(service.RevisionVariable, key))
+			}
+		}
+	}
+}
+
 func digests(of []string) string {
 	var all []string
 	for _, one := range distinct(of) {

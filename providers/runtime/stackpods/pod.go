@@ -73,6 +73,9 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	// Package helm does this for every pod. It is done here too, so that it changes the revision, and so that skipinit.Undo restores it.
 	b.Site.Egress.AddTo(&p.spec)
 	p.revision = Digest(p.spec, p.settings.Version, p.Files)
+	if !b.NoRevisionKey {
+		p.requireOwnSecret()
+	}
 	return p, nil
 }
 

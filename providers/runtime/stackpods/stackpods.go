@@ -52,6 +52,8 @@ type Input struct {
 	Renewals map[string]string
 	// Convert adapts each pod to the chart of an earlier release. It is nil for the current chart.
 	Convert func(*Draft)
+	// NoRevisionKey omits [service.RevisionVariable], which the pods of charts before 0.10.0 do not have.
+	NoRevisionKey bool
 }
 
 // A Draft holds a pod's spec for a full start, before the pod's revision, Deployment and quick start are derived from that spec.

@@ -53,6 +53,30 @@ func TestEachCommonFieldReachesBothPods(t *testing.T) {
 	})
 }
 
+func TestAnOldOneOffContainerCannotStartWithTheSecretOfAChange(t *testing.T) {
+	migration := func(change func(*steading.Service)) Workload {
+		in := shop()
+		change(&in.Workspace.Stack.Services[1])
+		v, err := Build(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == "migrate" })]
+	}
+	starts := func(pod, secret Workload) bool {
+		containers := pod.Spec.Template.Spec.InitContainers
+		return !slices.ContainsFunc(containers[len(containers)-1].Env, func(v corev1.EnvVar) bool {
+			return v.ValueFrom != nil && v.ValueFrom.SecretKeyRef != nil && secret.Settings[v.ValueFrom.SecretKeyRef.Key] == nil
+		})
+	}
+	old, changed := migration(func(*steading.Service) {}), migration(func(s *steading.Service) { s.Image += "-new" })
+	withStore := migration(func(s *steading.Service) { s.Stores = []steading.Store{{Name: "db", Recipe: "postgres"}} })
+	if !starts(old, old) || !starts(changed, changed) || !starts(old, withStore) || starts(old, changed) {
+		t.Errorf("the old container starts with its own Secret: %t, with that of a store: %t, and with that of the change: %t",
+			starts(old, old), starts(old, withStore), starts(old, changed))
+	}
+}
+
 func TestALimitOnRetriesReachesTheAgentAndRunsNoTaskAgain(t *testing.T) {
 	migration := func(retries *int32) Workload {
 		in := shop()

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/datastores"
@@ -130,6 +131,8 @@ func runLike(pod *corev1.PodSpec, w workload, s datastores.Store) error {
 		return err
 	}
 	like = proxyenv.WithoutStores(like)
+	// The step has to start even if the service changes in the meantime.
+	like.Env = slices.DeleteFunc(slices.Clone(like.Env), func(v corev1.EnvVar) bool { return v.Name == service.RevisionVariable })
 	c, binary := &pod.Containers[0], path.Join(workDir, "unit")
 	install := *c.DeepCopy()
 	install.Name, install.Args = "steading-unit", []string{"install", binary}
