@@ -18,6 +18,9 @@ const (
 	goalFunction = 2.0  // milliseconds, p99
 	goalMemory   = 50.0 // KiB per managed resource
 	goalSpawn    = 0.3  // seconds, p95
+
+	// goalNotificationMemory is a multiple of the provider's memory without notifications.
+	goalNotificationMemory = 1.1
 )
 
 // goalRequests is the goal for requests per environment, by burst size: a third fewer than the 191 and 144 of the first measurement. A
@@ -87,6 +90,10 @@ func (r *Run) goals(t *strings.Builder) {
 	for _, q := range r.Quiet {
 		row(t, fmt.Sprintf("%d environments idle for %.1f min: changed resourceVersions; breakers opened", q.Environments, r.Sizes.QuietMinutes), "0; 0",
 			fmt.Sprintf("%d of %d objects; %d", q.Changed, q.Objects, q.Breakers), q.Changed == 0 && q.Breakers == 0)
+	}
+	if n := r.Notifications; n != nil {
+		row(t, fmt.Sprintf("%d idle environments with notifications: changed resourceVersions; provider memory", n.Quiet.Environments), "0; <= 1.1 times",
+			fmt.Sprintf("%d; %.0f MiB against %.0f MiB", n.Quiet.Changed, n.MiB, n.BeforeMiB), n.Quiet.Changed == 0 && n.MiB <= goalNotificationMemory*n.BeforeMiB)
 	}
 	for _, m := range r.Memory {
 		row(t, fmt.Sprintf("provider memory above its base, %d managed resources", m.ManagedResources), "< 50 KiB each",
