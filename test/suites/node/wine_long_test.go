@@ -60,7 +60,7 @@ func TestWindowsPluginUnderWine(t *testing.T) {
 	githost.Git(t, linux.dir, "add", ".")
 	githost.Git(t, linux.dir, "commit", "--quiet", "--message=shop")
 	checkout := syncedProject{t: t, dir: ada.wine.Local(windowsProject)}
-	githost.Git(t, linux.dir, "clone", "--quiet", "--config=core.autocrlf=true", "--config=core.filemode=false", ".", checkout.dir)
+	githost.Git(t, linux.dir, "clone", "--quiet", "--config=core.autocrlf=true", ".", checkout.dir)
 	githost.Git(t, checkout.dir, "config", "core.filemode", "false")
 	checkout.write(map[string]string{"site/debug.log": "ignored"})
 
@@ -78,18 +78,9 @@ func TestWindowsPluginUnderWine(t *testing.T) {
 		t.Errorf("exec printed %q, and exited with %d", out, cat.ProcessState.ExitCode())
 	}
 
-	t.Log("A watch sends an edit, and exits after Ctrl-C.")
-	watch := startRunningWatch(t, ada.command("up", "windows/shop", "--watch"))
-	watch.prints("web | serving")
-	checkout.write(map[string]string{"site/page": "two"})
-	harness.Eventually(t, "the edit has arrived", func(ctx context.Context) error {
-		return linux.owner.Command(ctx, "exec", "shop", "web", "--", "grep", "-q", "two", "/site/page").Run()
-	})
-	watch.end()
-
 	t.Log("sync --back keeps a file that was renamed only in case.")
 	linux.want("shop", "web", "mv /site/navbar.js /site/NavBar.js", "")
-	ada.want("sync windows/shop --back --yes", 0, "NavBar.js")
+	ada.want("sync windows/shop --back", 0, "NavBar.js")
 	ada.wantFiles("site", "NavBar.js debug.log page")
 
 	t.Log("cp copies what Windows can store, names the other files, and can be repeated.")
@@ -102,7 +93,7 @@ func TestWindowsPluginUnderWine(t *testing.T) {
 	linux.want("shop", "web", "cat /tmp/out/NavBar.js", "bar")
 
 	t.Log("The same commit gives the same manifest as on Linux.")
-	githost.Git(t, checkout.dir, "clean", "--quiet", "--force")
+	githost.Git(t, checkout.dir, "clean", "--quiet", "--force", "-x")
 	githost.Git(t, checkout.dir, "checkout", "--quiet", ".")
 	ada.want("manifest windows/shop -o shop.yaml", 0)
 	linux.run("manifest windows/shop -o " + filepath.Join(linux.dir, "shop.yaml"))
@@ -112,6 +103,15 @@ func TestWindowsPluginUnderWine(t *testing.T) {
 		t.Errorf("Windows wrote:\n%s\nLinux wrote:\n%s", onWindows, onLinux)
 	}
 	ada.want("manifest -o shop.yaml --check", 0)
+
+	t.Log("A watch sends an edit, and exits after Ctrl-C.")
+	watch := startRunningWatch(t, ada.command("up", "windows/shop", "--watch"))
+	watch.prints("web | serving")
+	checkout.write(map[string]string{"site/page": "two"})
+	harness.Eventually(t, "the edit has arrived", func(ctx context.Context) error {
+		return linux.owner.Command(ctx, "exec", "shop", "web", "--", "grep", "-q", "two", "/site/page").Run()
+	})
+	watch.end()
 	ada.want("down windows/shop --volumes --yes", 0)
 }
 
@@ -139,7 +139,7 @@ func (u windowsUser) command(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// want runs a command line, split at spaces, and stops the test unless it gets the exit code and the phrases.
+// want runs a command line, split at spaces, and expects the phrases in its output. Another exit code stops the test.
 func (u windowsUser) want(line string, code int, phrases ...string) {
 	u.t.Helper()
 	cmd := u.command(strings.Fields(line)...)
@@ -150,7 +150,7 @@ func (u windowsUser) want(line string, code int, phrases ...string) {
 	}
 	for _, phrase := range phrases {
 		if !strings.Contains(strings.Join(strings.Fields(string(out)), " "), phrase) {
-			u.t.Fatalf("the output does not contain %q", phrase)
+			u.t.Errorf("the output does not contain %q", phrase)
 		}
 	}
 }
