@@ -22,9 +22,9 @@ func TestNotificationsAreSuggestedAndFailedDeliveriesReported(t *testing.T) {
 		tenants []steading.Tenant
 		state   trace.State
 	}{
-		"sent to nobody: set spec.notifications":  {[]steading.Tenant{{}}, trace.Off},
-		"1 of 2 tenants":                          {[]steading.Tenant{{}, notified("True", "")}, trace.Good},
-		"every tenant":                            {[]steading.Tenant{notified("True", "")}, trace.Good},
+		"sent to nobody: set spec.notifications":         {[]steading.Tenant{{}}, trace.Off},
+		"1 of 2 tenants":                                 {[]steading.Tenant{{}, notified("True", "")}, trace.Good},
+		"every tenant":                                   {[]steading.Tenant{notified("True", "")}, trace.Good},
 		"tenant acme may miss notifications: HTTP error": {[]steading.Tenant{notified("True", ""), notified("False", "HTTP error")}, trace.Waiting},
 	} {
 		if got := evaluateNotifications(tc.tenants); got.state != tc.state || !strings.Contains(got.text, want) {

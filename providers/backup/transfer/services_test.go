@@ -129,7 +129,7 @@ func TestACopyNamesASnapshotThatItsServerIgnores(t *testing.T) {
 	w, origin := cloneWith(t, snapshots, appends, nil)
 	w.want(origin.Status.AtProvider, v1alpha1.Complete, "PartiallyRestored", "the data of cache in /data is not restored", "Turn off appendonly")
 	for _, pair := range [][2]string{{snapshots, snapshots}, {appends, appends}, {server("cache", "redis", "keys"), dumped}} {
-		w, origin = cloneWith(t, pair[0], pair[1], nil)
+		_, origin = cloneWith(t, pair[0], pair[1], nil)
 		if p := origin.Status.AtProvider; p.Reason != steading.ReasonRestored {
 			t.Errorf("from %s into %s, got %s: %s", pair[0], pair[1], p.Reason, p.Message)
 		}

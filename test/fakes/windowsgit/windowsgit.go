@@ -14,15 +14,16 @@ const URLVariable = "WINDOWS_GIT_URL"
 
 // A Call is one run of git, with Windows paths.
 type Call struct {
-	Dir   string
-	Args  []string
-	Stdin []byte
+	Dir   string   `json:"dir"`
+	Args  []string `json:"args"`
+	Stdin []byte   `json:"stdin"`
 }
 
 // A Result is the outcome of a [Call].
 type Result struct {
-	Stdout, Stderr []byte
-	ExitCode       int
+	Stdout   []byte `json:"stdout"`
+	Stderr   []byte `json:"stderr"`
+	ExitCode int    `json:"exitCode"`
 }
 
 // Handler returns the server. local converts a Windows path to this machine's path, and must return any other text unchanged.
