@@ -670,6 +670,10 @@ func (w *world) drain() {
 func (w *world) delete() {
 	w.t.Helper()
 	must(w.t, w.Delete(w.t.Context(), w.record()))
+	// The fake client takes the time of the deletion from the real clock, which is ahead on a busy machine.
+	if r := w.record(); r != nil && r.DeletionTimestamp.After(w.clock.Now()) {
+		w.clock.SetTime(r.DeletionTimestamp.Time)
+	}
 	w.calls = nil
 }
 

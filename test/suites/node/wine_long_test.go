@@ -134,7 +134,8 @@ func newWindowsUser(t *testing.T) windowsUser {
 func (u windowsUser) command(args ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(u.t.Context(), harness.Within)
 	u.t.Cleanup(cancel)
-	cmd := u.wine.Command(ctx, windowsProject, append([]string{"kubectl-steading.exe"}, args...)...)
+	// With a bare name, Wine would run the plugin as a child of start.exe, which does not forward Ctrl-C.
+	cmd := u.wine.Command(ctx, windowsProject, append([]string{`C:\windows\kubectl-steading.exe`}, args...)...)
 	cmd.Env = append(cmd.Env, windowsgit.URLVariable+"="+u.gitURL)
 	return cmd
 }
