@@ -45,6 +45,6 @@ func Handler(local func(string) string) http.Handler {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return
 		}
-		_ = json.NewEncoder(w).Encode(Result{stdout.Bytes(), stderr.Bytes(), git.ProcessState.ExitCode()}) //nolint:errchkjson // The command reports a missing result.
+		_ = json.NewEncoder(w).Encode(Result{stdout.Bytes(), stderr.Bytes(), git.ProcessState.ExitCode()}) // The command reports a missing result.
 	})
 }
