@@ -31,20 +31,40 @@ func Paths(root string, names []string) error {
 			all[filepath.Join(root, name)] = true
 		}
 	}
-	if len(all) > maxFiles || len(all) > fewFiles && isQuiet() {
-		return fileSystem(root)
-	}
-	return oneByOne(root, slices.Collect(maps.Keys(all)))
+	return listed(root, slices.Collect(maps.Keys(all)))
 }
 
-// isQuiet reports whether the machine has little unwritten data.
-func isQuiet() bool {
+// listed flushes paths below root, with the method that is faster at this moment.
+func listed(root string, paths []string) error {
+	if len(paths) > maxFiles || len(paths) > fewFiles && isQuietBesides(paths) {
+		return fileSystem(root)
+	}
+	return oneByOne(root, paths)
+}
+
+// isQuietBesides reports whether the machine has little unwritten data in addition to the given paths. If these have already been written,
+// syncfs waits for at most their size in other data.
+func isQuietBesides(paths []string) bool {
 	proc, err := procfs.NewDefaultFS()
 	if err != nil {
 		return true
 	}
 	memory, err := proc.Meminfo()
-	return err != nil || memory.Dirty == nil || memory.Writeback == nil || *memory.Dirty+*memory.Writeback < littleUnwritten
+	if err != nil || memory.Dirty == nil || memory.Writeback == nil {
+		return true
+	}
+	return *memory.Dirty+*memory.Writeback < littleUnwritten+diskUsage(paths)
+}
+
+// diskUsage returns the space, in KiB, that the paths occupy. It does not enter directories.
+func diskUsage(paths []string) (total uint64) {
+	for _, path := range paths {
+		var stat unix.Stat_t
+		if unix.Lstat(path, &stat) == nil {
+			total += uint64(stat.Blocks) / 2 //nolint:gosec // The number of 512-byte blocks is not negative.
+		}
+	}
+	return total
 }
 
 // fileSystem flushes the whole file system that contains a path.

@@ -19,14 +19,14 @@ var errTooMany = errors.New("too many files")
 
 // Tree flushes the files and directories at or below root that have changed since the given time. It does not enter other file systems.
 func Tree(root string, since time.Time) error {
-	if isQuiet() {
+	if isQuietBesides(nil) {
 		return fileSystem(root)
 	}
 	paths, err := changed(root, since.Add(-timestampLag))
 	if err != nil {
 		return fileSystem(root)
 	}
-	return oneByOne(root, paths)
+	return listed(root, paths)
 }
 
 // changed returns the files and directories whose ctime is not before the given time. No program can set the ctime. It fails if the list
