@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -29,10 +30,11 @@ type checkout struct {
 	// trusted is the revision that determines which submodules may be fetched. For a submodule's checkout, it is the commit that the
 	// trusted branch references.
 	trusted string
+	log     io.Writer
 }
 
 // fetch fetches the trusted branch and a commit into a new checkout, but checks out neither.
-func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch, commit string) (checkout, error) {
+func fetch(ctx context.Context, log io.Writer, scratch, name string, from forge.Remote, branch, commit string) (checkout, error) {
 	dir, err := os.MkdirTemp(scratch, "")
 	if err == nil {
 		dir, err = filepath.EvalSymlinks(dir)
@@ -41,7 +43,7 @@ func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch,
 		return checkout{}, err
 	}
 	// Name the working tree's directory explicitly, because compose uses it as the default project name.
-	c := checkout{dir: filepath.Join(dir, "tree", name), gitDir: filepath.Join(dir, "git"), remote: from, trusted: trustedRef}
+	c := checkout{dir: filepath.Join(dir, "tree", name), gitDir: filepath.Join(dir, "git"), remote: from, trusted: trustedRef, log: log}
 	if err := c.create(ctx, commit); err != nil {
 		return checkout{}, err
 	}
@@ -88,7 +90,7 @@ func (c checkout) empty() error {
 func (c checkout) download(ctx context.Context, revisions ...string) error {
 	login := append(appendGitConfig("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
 	args := []string{"fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", c.remote.URL()}
-	return retryIfRateLimited(ctx, func() error {
+	return retryIfRateLimited(ctx, c.log, func() error {
 		_, err := c.git(ctx, append(login, "LC_ALL=C"), append(args, revisions...)...)
 		return err
 	})

@@ -278,7 +278,9 @@ func TestAFetchIsRetriedWhileTheRateLimitRefusesIt(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	r.refusedFetches.Store(2)
-	r.mustRun()
+	if out := r.mustRun(); strings.Count(out, "Trying again") != 2 {
+		t.Errorf("want a line for each of the two pauses in:\n%s", out)
+	}
 }
 
 func TestATenMinuteJobUsesAtMostTwentyRequestsOfTheRateLimit(t *testing.T) {

@@ -32,7 +32,7 @@ func (o *Options) readProject(ctx context.Context, state forge.State, log *tail)
 		origin = "the pull request"
 	}
 	terminal.Sayf(log, "Fetching commit %.7s, and the compose file of %s", state.Head, origin)
-	c, err := fetch(ctx, o.scratch, path.Base(o.Job.Repository), o.Job.Remote(), o.Branch, state.Head)
+	c, err := fetch(ctx, log, o.scratch, path.Base(o.Job.Repository), o.Job.Remote(), o.Branch, state.Head)
 	if err != nil {
 		return nil, differences{}, err
 	}

@@ -52,7 +52,7 @@ func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted
 	}
 	sub := checkout{
 		dir: filepath.Join(c.dir, path), gitDir: filepath.Join(c.gitDir, "modules", fmt.Sprintf("%.8x", sha256.Sum256([]byte(path)))),
-		remote: remote, trusted: trusted.commit,
+		remote: remote, trusted: trusted.commit, log: c.log,
 	}
 	// Check for symlinks: on a case-insensitive file system, a symlink can replace a directory on this path.
 	if !filepath.IsLocal(path) || !isPlain(sub.dir) {
