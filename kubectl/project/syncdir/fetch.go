@@ -243,10 +243,11 @@ func (in *Incoming) compare(record map[string]filesync.Entry) {
 }
 
 func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incoming) error {
-	arrived, names, created := map[string]bool{}, listings{}, successorsIn(all)
+	arrived, names, unstorable := map[string]bool{}, listings{}, successors{}
+	unstorable.note(all...)
 	for _, in := range deletionsLast(all) {
 		if in.Kind == 0 && in.asked && in.Refused == nil {
-			if lost := created.find(in, int64(len(in.Here)), (*Incoming).Unstorable); lost != nil {
+			if lost := unstorable.find(in, int64(len(in.Here))); lost != nil {
 				in.Refused = fmt.Errorf("%w to %s, which was not fetched", ErrMayBeRenamed, f.Shown(lost.Path))
 			}
 		}
@@ -259,6 +260,7 @@ func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incomi
 			}
 		}
 		arrived[in.Path] = in.Refused == nil
+		unstorable.note(in)
 		in.Here, in.Inside = nil, nil
 	}
 	return nil

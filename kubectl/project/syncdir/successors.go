@@ -1,8 +1,8 @@
 package syncdir
 
 import (
+	"cmp"
 	"path"
-	"slices"
 
 	"github.com/steading-dev/steading/kubectl/cli/filename"
 )
@@ -17,28 +17,26 @@ func traitsOf(name string, size int64) []trait {
 	return []trait{{base: filename.Fold(path.Base(name))}, {size: size}}
 }
 
-// successors indexes the files that were created in the environment by their traits. The environment reports a rename as a deletion and a
-// new file, so a deletion must not be applied if the disk cannot store the new file.
-type successors map[trait][]*Incoming
+// successors indexes the new files of the environment that the disk cannot store by their traits. The environment reports a rename as a
+// deletion and a new file, so a deletion must not be applied if one of these files may be the deleted file.
+type successors map[trait]*Incoming
 
-func successorsIn(all []*Incoming) successors {
-	s := successors{}
-	for _, in := range all {
-		if in.Kind != 0 && in.New {
+// note adds those of the changes that are new files, and are known not to be storable.
+func (s successors) note(changes ...*Incoming) {
+	for _, in := range changes {
+		if in.New && in.Unstorable() {
 			for _, t := range traitsOf(in.Path, in.Size) {
-				s[t] = append(s[t], in)
+				s[t] = cmp.Or(s[t], in)
 			}
 		}
 	}
-	return s
 }
 
-// find returns a new file that may be the deleted file, and for which matches is true. It returns nil if there is none. size is the size of
-// the deleted file.
-func (s successors) find(deletion *Incoming, size int64, matches func(*Incoming) bool) *Incoming {
+// find returns a new file that may be the deleted file, or nil. size is the size of the deleted file.
+func (s successors) find(deletion *Incoming, size int64) *Incoming {
 	for _, t := range traitsOf(deletion.Path, size) {
-		if i := slices.IndexFunc(s[t], matches); i >= 0 {
-			return s[t][i]
+		if s[t] != nil {
+			return s[t]
 		}
 	}
 	return nil
