@@ -64,7 +64,9 @@ func (c *Chain) conditionProblems() (all []Problem) {
 	}
 	_, status := summarize(c.Claim)
 	for _, condition := range status.Conditions {
-		followsCause := StateOf(condition) == Waiting || claimstatus.Of(condition.Reason).Secondary
+		// While no container runs, the ports cannot be checked, and Listening is false without a finding.
+		unchecked := condition.Reason == steading.ReasonNotListening && condition.Message == ""
+		followsCause := StateOf(condition) == Waiting || claimstatus.Of(condition.Reason).Secondary || unchecked
 		if !problem.Indicates(condition) || c.Cause != nil && (followsCause || c.Cause.Reason == string(condition.Reason) && condition.Message == "") {
 			continue
 		}

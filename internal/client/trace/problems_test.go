@@ -209,6 +209,18 @@ func TestACauseHidesNoOtherProblem(t *testing.T) {
 	}
 }
 
+func TestUncheckedPortsAreNotReportedBesideACause(t *testing.T) {
+	const cause = "volume home cannot be mounted"
+	e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentProvisioning}}
+	e.Status.SetConditions(
+		xpv2.Condition{Type: steading.ConditionDeployed, Status: "False", Reason: steading.ReasonRollingOut, Message: cause},
+		xpv2.Condition{Type: steading.ConditionListening, Status: "False", Reason: steading.ReasonNotListening},
+	)
+	if got := reported(t, e); got != cause {
+		t.Errorf("got %q, want only %q", got, cause)
+	}
+}
+
 func TestProblemsWithoutAConditionAreReported(t *testing.T) {
 	pool, _ := readyClaim(steading.RunnerPoolKind).(*steading.RunnerPool)
 	pool.Status.Reasons = []string{"1 runner has not started"}
