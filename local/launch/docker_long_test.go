@@ -57,6 +57,7 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	ada.types("curl -fsSL -b /dev/null '"+regexp.MustCompile(`Web UI: (\S+)`).FindStringSubmatch(up)[1]+"'", "globex")
 	ada.types("make status", "environment/hello", "edge/kube-apiserver")
 	ada.types("! make up NODE=kwok", "run `make down` first")
+	ada.survives(up, "docker kill steading-"+ordinary, "make up")
 	ada.wantOwnHome()
 
 	must(t, daemon.Registry.PushBusybox(t.Context(), progress))

@@ -69,6 +69,18 @@ exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$
 	return out
 }
 
+// survives stores a file in the first example, runs the commands crash and resume, and expects the file at the same URL and with the same
+// kubeconfig. up is the output of the first make up.
+func (u person) survives(up, crash, resume string) {
+	u.Helper()
+	inHello := exports(up) + "kubectl-steading exec globex/hello -- sh -c "
+	u.types(inHello + `'echo paid >~/orders && sync ~/orders'`)
+	u.types(crash + "; while make status; do sleep 1; done")
+	u.Log(u.types(resume, "Resuming the stopped platform", "The first example is running at"))
+	u.types(visitHello(up), "Hello from Steading")
+	u.types(inHello+`'cat ~/orders'`, "paid")
+}
+
 // foreignFiles is a script that lists the files in the home directory $1 that the user $2 does not own. A file from the machine's Go cache
 // $3 is an exception, because it keeps its owner when Go updates its timestamp.
 const foreignFiles = `cd "$1"

@@ -38,6 +38,7 @@ func TestMakeUpUsesSudoAfterConfirmation(t *testing.T) {
 	ada.types(visitHello(up), "Hello from Steading")
 	ada.types(exports(up)+"kubectl-steading exec globex/hello -- sh -c 'echo $((6*7))'", "42")
 	ada.types("make status", "environment/hello")
+	ada.survives(up, "kill -KILL $(cat ~/.cache/steading/planes/steading/supervisor.pid)", "echo y | script -qec 'make up' "+os.DevNull)
 	ada.shell = runHere // The user may no longer use sudo.
 	ada.types("make down && test ! -e ~/.cache/steading/planes/steading", "The platform steading is stopped")
 	ada.wantOwnHome()
