@@ -65,6 +65,7 @@ func TestAPullRequestGetsAPreview(t *testing.T) {
 	p.push(map[string]string{"index.html": "retried", "start.sh": "test -e /www/data/repaired || { echo the $((1+2)) errors; exit 1; }\n" + ordinaryStart})
 	p.want(6, "failure", "failed, commit "+p.head)
 	authorReadsTheLog(t, "the 3 errors")
+	p.serves(link, "mended") // The status reports the rollback before the restored version has started.
 
 	// Simulate a rerun of the job with a push that does not change the image, because Gitea 1.25 has no API to rerun a job.
 	typed(t, "kubectl steading exec demo/shop-pr-1 web -- touch /www/data/repaired")
