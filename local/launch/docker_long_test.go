@@ -21,10 +21,11 @@ import (
 )
 
 // prepareDocker is a script that imports the image $1, gives the user access to the docker daemon, and fills the cache and module volumes
-// with this machine's caches.
+// with this machine's caches. Without the private mount, stopping the container would unmount the caches.
 const prepareDocker = `chmod 711 /mnt && chgrp ` + ordinary + ` /mnt/docker.sock && ln -s /mnt/docker.sock /run/docker.sock
 docker import --change 'ENV PATH=/usr/local/go/bin:/usr/sbin:/usr/bin' "$1" base:13
 mkdir -p /run/cache/go-build /run/cache/steading/tools
+mount --bind --make-private /run/cache /run/cache
 mount --bind "$2" /run/cache/go-build
 mount --bind "$3" /run/cache/steading/tools
 docker volume create -o type=none -o o=rbind -o device=/run/cache ` + container.CacheVolume + `
