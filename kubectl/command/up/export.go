@@ -79,6 +79,7 @@ func (o *Export) generate(ctx context.Context, committed gitManifest) (gitManife
 	if err != nil {
 		return gitManifest{}, err
 	}
+	pl.writesManifest = true
 	plan, err := o.plan(ctx, pl)
 	if err != nil {
 		return gitManifest{}, err
@@ -99,7 +100,7 @@ func (o *Export) generate(ctx context.Context, committed gitManifest) (gitManife
 	if plan.claim.Spec.State == "" && (committed.claim == nil || !recordsCorrected(committed.claim)) {
 		editSources(plan.claim, func(s *source) { s.Corrected = false })
 	}
-	editSources(plan.claim, func(s *source) { s.NoDump = false })
+	editSources(plan.claim, func(s *source) { s.NoDump, s.OwnStores = false, false })
 	generated := newGitManifest(plan.claim, split)
 	if o.Check {
 		return o.acceptEarlierRecipes(committed, generated, plan.stack), nil

@@ -39,8 +39,7 @@ func (pl *planner) plan(t translation, e *steading.Environment, earlierExits []c
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRollbackNotBefore, *rollbackTime())
 	}
 	pl.requestRestarts(p)
-	pl.postponePasswords(p)
-	pl.postponeCorrections(p)
+	pl.postpone(p)
 	pl.noteMissingDumps(p)
 	pl.recordSources(p)
 	pl.recordSecretUse(p)

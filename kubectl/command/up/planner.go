@@ -38,6 +38,8 @@ type planner struct {
 	recordsSources bool
 	// recordsSecretUse is false for a preview, and for a client dry run, whose manifest must not depend on the user's variables.
 	recordsSecretUse bool
+	// writesManifest is true if the claim is written to a committed manifest.
+	writesManifest bool
 	// storedSecret is the data of the services' Secret on the cluster. It is nil if the Secret was not read.
 	storedSecret map[string][]byte
 }

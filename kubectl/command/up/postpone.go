@@ -93,12 +93,26 @@ func (s source) postponable() []corrections {
 	}
 }
 
-// postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
-// reason. The first up after an upgrade therefore restarts nothing.
-func (pl *planner) postponeCorrections(p *deployPlan) {
+// postpone omits the settings from a running environment's claim that would restart containers although the project is unchanged.
+func (pl *planner) postpone(p *deployPlan) {
 	if p.stored.Spec.State != steading.StateRunning {
 		return
 	}
+	undumped := p.postponePasswords()
+	pl.postponeCorrections(p)
+	if !pl.writesManifest { // A manifest has no record of who has chosen the stores.
+		undumped = append(undumped, p.postponeRecipes()...)
+	}
+	if len(undumped) > 0 && !pl.mode.inWatch() {
+		slices.Sort(undumped)
+		p.notes.addf("Note: backups have no dump of %s, as before the upgrade. They get one when the service next changes, or after \"up --force-recreate\".",
+			abbreviateList(undumped))
+	}
+}
+
+// postponeCorrections omits the corrections from containers that an earlier release deployed, until those containers restart for another
+// reason. The first up after an upgrade therefore restarts nothing.
+func (pl *planner) postponeCorrections(p *deployPlan) {
 	translated := p.claim.DeepCopy().Spec.Containers()
 	sources := sourcesOf(p.stored)
 	for i, s := range p.claim.Spec.Services {
@@ -121,7 +135,7 @@ func (pl *planner) postponeCorrections(p *deployPlan) {
 // postponeInService removes corrections from a service of the plan's claim, if they are its only difference from the stored claim.
 func (p *deployPlan) postponeInService(s *steading.Service, record source) {
 	stored := containerOf(p.stored, s.Name).Service
-	stored.Stores = s.Stores // Stores restart nothing, so they are never postponed.
+	stored.Stores = s.Stores // postponeRecipes decides on the stores.
 	explains := func(set corrections) bool { return equality.Semantic.DeepEqual(set.removedFrom(*s), stored) }
 	if slices.Contains(p.restarts.containers, s.Name) || !slices.ContainsFunc(record.postponable(), explains) {
 		return

@@ -21,13 +21,30 @@ func lacksPassword(earlier steading.Service, dump compose.Dump) bool {
 	return dump.AddsPassword && earlier.Name != "" && len(dump.WithoutPassword(earlier).Env) == len(earlier.Env)
 }
 
-// postponePasswords omits a recipe and the variable with its password from each running service that would restart only for that variable.
-func (pl *planner) postponePasswords(p *deployPlan) {
-	if p.stored.Spec.State != steading.StateRunning {
-		return
+// postponeRecipes omits the recipes and ports that an earlier release did not write, unless a container changes too. Stores do not affect a
+// pod, but any change of the services deploys the platform's current chart, which restarts all of them after an upgrade. It returns the
+// affected services.
+func (p *deployPlan) postponeRecipes() (postponed []string) {
+	if len(changedContainers(p.stored, p.claim)) > 0 {
+		return nil
 	}
 	sources := sourcesOf(p.stored)
-	var postponed []string
+	for i, s := range p.claim.Spec.Services {
+		_, chosen := p.stack.Dumps[s.Name]
+		stored, byUser := containerOf(p.stored, s.Name).Stores, sources[s.Name].OwnStores || sources[s.Name].NoDump
+		if !chosen || byUser || len(s.Stores) == 0 || equality.Semantic.DeepEqual(s.Stores, stored) || slices.Contains(p.restarts.containers, s.Name) {
+			continue
+		}
+		p.claim.Spec.Services[i].Stores = stored
+		postponed = append(postponed, shown(s.Name))
+	}
+	return postponed
+}
+
+// postponePasswords omits a recipe and the variable with its password from each service that would restart only for that variable. It
+// returns the affected services.
+func (p *deployPlan) postponePasswords() (postponed []string) {
+	sources := sourcesOf(p.stored)
 	for i, s := range p.claim.Spec.Services {
 		stored, dump := containerOf(p.stored, s.Name).Service, p.stack.Dumps[s.Name]
 		without := withoutStores(dump.WithoutPassword(s))
@@ -40,10 +57,13 @@ func (pl *planner) postponePasswords(p *deployPlan) {
 		p.dropUnusedKeys(s, without)
 		postponed = append(postponed, shown(s.Name))
 	}
-	if len(postponed) > 0 && !pl.mode.inWatch() {
-		p.notes.addf("Note: backups have no dump of %s, as before the upgrade. They get one when the service next changes, or after \"up --force-recreate\".",
-			abbreviateList(postponed))
-	}
+	return postponed
+}
+
+// hasOwnStores reports whether the compose file specifies a service's stores, which may be an empty list.
+func hasOwnStores(stack *compose.Stack, service string) bool {
+	_, chosen := stack.Dumps[service]
+	return !chosen && containerIn(stack, service).Stores != nil
 }
 
 // dropUnusedKeys removes the keys from the plan's Secret that a translated service refers to, and that the written service does not.

@@ -7,8 +7,10 @@ import (
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -26,6 +28,26 @@ func recipeFiles(released bool) map[string]string {
 		optOut = ", x-steading: {stores: []}"
 	}
 	return map[string]string{"compose.yaml": strings.ReplaceAll(newRecipes, " OPTOUT", optOut), ".env": "PW=hunter22\n"}
+}
+
+func TestANewRecipeDoesNotChangeTheClaimOfV09(t *testing.T) {
+	c := newCluster(t, recipeFiles(true))
+	c.wantExit("up acme/shop", 0)
+	c.edit(func(e *steading.Environment) {
+		e.Annotations[names.AnnotationComposeSources] = strings.ReplaceAll(e.Annotations[names.AnnotationComposeSources], `,"ownStores":true`, "")
+	})
+	released := c.shop().Spec.DeepCopy()
+	c.write(recipeFiles(false))
+	for range 2 {
+		c.wantExit("up acme/shop", 0, "backups have no dump of cache, db, as before the upgrade")
+		if diff := cmp.Diff(released, &c.shop().Spec); diff != "" {
+			t.Errorf("up has changed the claim, which would deploy the new chart:\n%s", diff)
+		}
+	}
+	c.wantExit("up acme/shop --force-recreate", 0)
+	if cache, db := c.shop().Spec.Services[0], c.shop().Spec.Services[1]; len(cache.Stores) != 1 || len(db.Stores) != 1 {
+		t.Errorf("want a recipe for both, have %+v and %+v", cache, db)
+	}
 }
 
 func TestANewRecipeRestartsNoService(t *testing.T) {

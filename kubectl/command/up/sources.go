@@ -29,6 +29,8 @@ type source struct {
 	Corrected bool `json:"has07,omitempty"`
 	// NoDump is true once up has explained why the service's database gets no recipe. Manifests do not contain it.
 	NoDump bool `json:"noDump,omitempty"`
+	// OwnStores is true if the compose file specifies the service's stores. Manifests do not contain it.
+	OwnStores bool `json:"ownStores,omitempty"`
 
 	compose.SecretUse
 }
@@ -59,7 +61,7 @@ func (pl *planner) recordSources(p *deployPlan) {
 			all[name] = source{
 				Files: filesOf(pl.project), ImageGiven: pl.isImageGiven(written), BaseImage: baseImageOf(pl.project, written),
 				Postponed: correctionsOf06.areMissing(claimed, translated), Corrected: !correctionsOf07.areMissing(claimed, translated),
-				NoDump: stack.Dumps[name].Obstacle != "",
+				NoDump: stack.Dumps[name].Obstacle != "", OwnStores: hasOwnStores(stack, name),
 			}
 		}
 	}
