@@ -606,7 +606,7 @@ OnSchedule:
   means: No scheduled backup has failed or is overdue.
 ExportFailed:
   conditions: [BackedUp, DeletionSaved, DeletionBlocked]
-  means: The last backup of an environment failed.
+  means: The newest backup of an environment failed.
   do: Fix the cause in the message, and take a new backup. The last backup before a deletion is retried, but a backup that a user requested is not.
 Exporting:
   conditions: [DeletionSaved]
@@ -630,11 +630,11 @@ StoreNearlyFull:
   do: Have an operator run `kubectl steading doctor`, which prints the command that frees up space.
 ServerBroken:
   conditions: [BackedUp]
-  means: A database did not respond during its environment's last backup, so its files were copied instead of a dump.
+  means: A database did not respond during its environment's newest backup, so its files were copied instead of a dump.
   do: Fix the database, or restore an earlier backup. The next backup that dumps the database clears this reason.
 HookFailed:
   conditions: [BackedUp]
-  means: A `beforeBackup` hook failed during its environment's last backup, so the data was copied without it.
+  means: A `beforeBackup` hook failed during its environment's newest backup, so the data was copied without it.
   do: Fix the hook. The next backup in which it succeeds clears this reason.
 BundleShrunk:
   conditions: [BackedUp]
