@@ -2,10 +2,14 @@ package local
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/protobuf/types/known/emptypb"
 )
 
 // containerdConfig is containerd's configuration. It places all of containerd's files in the node's directory, or on mounts that disappear
@@ -85,20 +89,27 @@ func (p *Plane) startContainerd(ctx context.Context) error {
 		}
 	}
 	c := p.onNode("containerd", "/usr/bin/containerd", "--config="+nodeMountPoint+"/containerd.toml")
-	socket := p.nodeFile("containerd/containerd.sock")
-	c.Ready = func(ctx context.Context) error {
-		short, done, err := shortPath(socket)
-		if err != nil {
-			return err
-		}
-		defer done()
-		conn, err := (&net.Dialer{}).DialContext(ctx, "unix", short)
-		if err != nil {
-			return fmt.Errorf("containerd is not listening: %w", err)
-		}
-		return conn.Close()
-	}
+	c.Ready = func(ctx context.Context) error { return servesCRI(ctx, p.nodeFile("containerd/containerd.sock")) }
 	return p.Supervisor.Start(ctx, c)
+}
+
+// servesCRI sends the kubelet's first request to containerd. After a crash, containerd listens before it has recovered its containers, and
+// the kubelet exits if that request is refused.
+func servesCRI(ctx context.Context, socket string) error {
+	short, done, err := shortPath(socket)
+	if err != nil {
+		return err
+	}
+	defer done()
+	conn, err := grpc.NewClient("unix://"+short, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy())
+	if err != nil {
+		return err
+	}
+	// No field of the request is required, and none of the response is needed.
+	if err := errors.Join(conn.Invoke(ctx, "/runtime.v1.RuntimeService/Version", &emptypb.Empty{}, &emptypb.Empty{}), conn.Close()); err != nil {
+		return fmt.Errorf("containerd does not serve the kubelet yet: %w", err)
+	}
+	return nil
 }
 
 // shortPath returns an alias of a socket's path, valid until done is called. Socket paths are limited to about 100 bytes.
