@@ -121,7 +121,7 @@ func (p *Plane) resumeEtcd(ctx context.Context) (string, error) {
 	}
 	url, err = p.startEtcd(ctx, etcdFolder)
 	if errors.Is(err, errExited) {
-		return "", fmt.Errorf("%w: etcd cannot read its data: see plane/logs/etcd.log", ErrDamaged)
+		return "", fmt.Errorf("%w: etcd cannot read its data: see plane/logs/etcd.log among the platform's files", ErrDamaged)
 	}
 	return url, err
 }

@@ -88,15 +88,19 @@ type downCommand struct{}
 
 // Run stops the supervisor and all its processes.
 func (downCommand) Run(ctx context.Context, s *state) error {
+	hadData := s.mayHoldData() || len(s.damagedCopies()) > 0
 	ran, err := s.down(ctx)
 	if err != nil {
 		return err
 	}
-	if !ran {
+	if ran {
+		fmt.Printf("The platform %s is stopped.\n", s.name)
+	} else {
 		fmt.Printf("The platform %s is not running.\n", s.name)
-		return nil
 	}
-	fmt.Printf("The platform %s is stopped.\n", s.name)
+	if hadData {
+		fmt.Println("Its data has been removed.")
+	}
 	return nil
 }
 

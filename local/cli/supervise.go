@@ -275,7 +275,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node, whySi
 	s.platform = p
 	switch {
 	case err != nil && s.state.startedNode() != "":
-		return fmt.Errorf("%w\nThe platform's data is unchanged, and the next `make up` tries again", err)
+		return fmt.Errorf("%w\nThe platform has kept its data, and the next `make up` tries again", err)
 	case err != nil && node == local.NodeContainerd && !errors.As(err, new(build.CompileError)):
 		return fmt.Errorf("%w\nIf this machine cannot run containers, `make up NODE=kwok` simulates them", err)
 	}

@@ -141,7 +141,7 @@ func down(ctx context.Context, box *container.Container) error {
 		if err := box.Remove(ctx); err != nil {
 			return err
 		}
-		fmt.Println("The platform steading is stopped.")
+		fmt.Println("The platform steading is stopped.\nIts data has been removed.")
 		return nil
 	}
 	// The pattern also matches the damaged state of earlier platforms.

@@ -87,8 +87,14 @@ func (p *Platform) awaitFirstPods(ctx context.Context, claims []Claim) bool {
 
 // awaitAllPods waits until all pods have restarted. A late pod is only a warning, because it may belong to a user's broken environment.
 func (p *Platform) awaitAllPods(ctx context.Context) {
-	if late := p.Plane.WaitRestarted(ctx, restartTimeout); len(late) > 0 && ctx.Err() == nil {
-		p.announce("Warning: these pods were ready before the platform stopped, and are not ready yet: " + strings.Join(late, ", ") +
-			". Run `kubectl steading status` to see why.")
+	const reportEvery = 10 * time.Second
+	var late []string
+	for range restartTimeout / reportEvery {
+		if late = p.Plane.WaitRestarted(ctx, reportEvery); len(late) == 0 || ctx.Err() != nil {
+			return
+		}
+		p.logDetail("waiting for these pods to start again: " + strings.Join(late, ", "))
 	}
+	p.announce("Warning: these pods were ready before the platform stopped, and are not ready yet: " + strings.Join(late, ", ") +
+		". Run `kubectl steading status` to see why.")
 }
