@@ -108,6 +108,16 @@ func TestASlowStartNamesItsStep(t *testing.T) {
 	}
 }
 
+func TestAContainerThatEndedWithItsNodeIsNotTheCause(t *testing.T) {
+	const unmounted = "volume data cannot be mounted"
+	lost := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 255, Reason: "Unknown"}}
+	pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: "completed", State: lost}}}}
+	deployed := []Part{{Kind: KindCondition, Name: "Deployed", State: Waiting, Reason: "RollingOut", Message: unmounted, Parts: []Part{podPart(pod)}}}
+	if got := causeOf(Summary{State: Waiting}, deployed, Part{State: Waiting, Parts: deployed}).Message; got != unmounted {
+		t.Errorf("got %q, want %q", got, unmounted)
+	}
+}
+
 func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
 	for name, tc := range map[string]struct {
 		holder        *steading.Holder

@@ -148,6 +148,9 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 	case podstate.Unprepared:
 		return Waiting, phase, "preparing the volumes again"
 	case podstate.Retrying, podstate.NotPulled, podstate.Crashing:
+		if endedWithNode(c.State.Terminated) { // The container has not failed. The claim's status says why it does not start again.
+			return Waiting, reasonNotReady, containerOf(pod, c) + " ended because " + nodeRestart
+		}
 		return Broken, v.Reason, containerOf(pod, c) + ": " + cmp.Or(exitOf(cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)), v.Detail)
 	case podstate.Completed:
 		return Good, phase, ""
@@ -179,9 +182,19 @@ func containerOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	return "container " + c.Name
 }
 
+const nodeRestart = "the node or its container runtime has restarted"
+
+// endedWithNode reports whether a termination is the one that containerd records for a container that it has not found after a restart.
+func endedWithNode(t *corev1.ContainerStateTerminated) bool {
+	return t != nil && t.Reason == "Unknown" && t.ExitCode == 255
+}
+
 func exitOf(t *corev1.ContainerStateTerminated) string {
-	if t == nil {
+	switch {
+	case t == nil:
 		return ""
+	case endedWithNode(t):
+		return nodeRestart
 	}
 	why := t.Message
 	if why == "" && t.Reason != "Error" { // "Error" is the kubelet's generic reason for a nonzero exit code.
