@@ -214,7 +214,7 @@ func TestAnInterruptedRestoreTakesANewSafetyCopy(t *testing.T) {
 	w.runtime.write("meanwhile")
 	w.runtime.stalls = ""
 	w.finish(restore, &restore.Status.Phase)
-	w.want(restore.Status.Progress, v1alpha1.Complete)
+	w.want(restore.Status.Progress, v1alpha1.Complete, "the data from before it is in the safety copy "+intact)
 	w.wantData("one")
 	w.wantBundle(restore.Status.Safety.Bundle, "meanwhile")
 	if restore.Status.SafetyExport != intact {

@@ -136,10 +136,13 @@ func (d *Restorer) verify(ctx context.Context) error {
 	return nil
 }
 
-// noteSafetyCopy adds a note to the status if the safety copy is incomplete. For a restore into a new environment, it also adds a note with
-// the safety copy's name, because owners cannot read the Origin that records it.
+// noteSafetyCopy adds a note to the status if the safety copy is incomplete, or is that of an earlier attempt. For a restore into a new
+// environment, it also adds a note with the safety copy's name, because owners cannot read the Origin that records it.
 func (d *Restorer) noteSafetyCopy() {
-	if d.Safety != nil && d.Safety.Defect != nil {
+	switch {
+	case d.SafetyExport != "" && d.SafetyExport != d.safetyName(): // An interrupted attempt has changed the data that this attempt has saved.
+		d.Status.Note("the restore was interrupted and started over; the data from before it is in the safety copy %s", d.SafetyExport)
+	case d.Safety != nil && d.Safety.Defect != nil:
 		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)
 	}
 	if !d.InPlace && d.SafetyExport != "" {
