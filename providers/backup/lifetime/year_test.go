@@ -237,8 +237,10 @@ func (s *simulation) measure() {
 
 // growth returns what has grown between the two weeks before steadyDay and the last four weeks. Weekly cycles make single days incomparable.
 func (s *simulation) growth() (grown []string) {
+	// The period of a sandbox's last backup ends at the hour of the measurement, so that backup may or may not be counted.
+	tolerance := map[string]int64{"objects": 1}
 	for what, values := range map[string][]int64{"bytes": s.bytes, "objects": s.objects} {
-		if steady, last := slices.Max(values[steadyDay-14:steadyDay]), slices.Max(values[len(values)-28:]); last > steady {
+		if steady, last := slices.Max(values[steadyDay-14:steadyDay]), slices.Max(values[len(values)-28:]); last > steady+tolerance[what] {
 			grown = append(grown, fmt.Sprintf("%s from %d to %d", what, steady, last))
 		}
 	}
