@@ -90,7 +90,8 @@ func (p *Platform) awaitAllPods(ctx context.Context) {
 	const reportEvery = 10 * time.Second
 	var late []string
 	for range restartTimeout / reportEvery {
-		if late = p.Plane.WaitRestarted(ctx, reportEvery); len(late) == 0 || ctx.Err() != nil {
+		late = p.Plane.WaitRestarted(ctx, reportEvery)
+		if len(late) == 0 || ctx.Err() != nil {
 			return
 		}
 		p.logDetail("waiting for these pods to start again: " + strings.Join(late, ", "))
