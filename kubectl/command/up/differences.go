@@ -12,7 +12,11 @@ import (
 // scanBothSides scans the local directory, and concurrently lists the files that were created or changed in the environment.
 func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]syncdir.Change, error) {
 	scanned := make(chan error)
-	go func() { scanned <- f.scan(ctx) }()
+	go func() {
+		err := f.scan(ctx)
+		f.LoadChecksums() // The environment's side takes longer, so this adds no time.
+		scanned <- err
+	}()
 	changes, err := f.remoteChanges(ctx, c)
 	return changes, cmp.Or(<-scanned, err)
 }

@@ -37,6 +37,9 @@ func newSums(root string) *sums {
 	return &sums{file: filepath.Join(cache, "steading", "sync", hex.EncodeToString(id[:16]))}
 }
 
+// LoadChecksums reads the cache of checksums ahead of its first use. It may run during [Folder.RemoteChanges].
+func (f *Folder) LoadChecksums() { f.sums.load() }
+
 func (s *sums) load() {
 	if s.known != nil {
 		return
