@@ -83,7 +83,7 @@ func (o *options) run(ctx context.Context) error {
 
 func (o *options) valid() error {
 	if o.Only != "" && !slices.ContainsFunc(o.parts(), func(p part) bool { return p.name == o.Only }) {
-		return fmt.Errorf("cannot run the benchmark %s with --release: select images, changes, burst or database", o.Only)
+		return fmt.Errorf("cannot run the benchmark %s with --release: select images, changes, sync, burst or database", o.Only)
 	}
 	if o.Large {
 		o.Idle = append(o.Idle, 1000)
