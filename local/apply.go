@@ -1,7 +1,6 @@
 package local
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 const (
@@ -174,7 +175,7 @@ func ReadObjects(path string) ([]*unstructured.Unstructured, error) {
 
 func parseObjects(manifests []byte) ([]*unstructured.Unstructured, error) {
 	var objects []*unstructured.Unstructured
-	for d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(manifests), 4096); ; {
+	for d := utilyaml.NewYAMLOrJSONDecoder(yamlstream.Terminated(manifests), 4096); ; {
 		o := &unstructured.Unstructured{}
 		if err := d.Decode(&o.Object); err != nil {
 			if errors.Is(err, io.EOF) {

@@ -1,7 +1,6 @@
 package install
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -12,10 +11,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/yamlstream"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -59,7 +58,7 @@ func readSavedSecrets(name string) (saved savedSecrets, _ error) {
 	}
 	// Do not wrap the parser's errors: they could quote a key.
 	invalid := fmt.Errorf("%s does not contain a Secret: pass the file that install or uninstall saved", name)
-	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text))); ; {
+	for documents := yamlstream.Documents(text); ; {
 		document, err := documents.Read()
 		if errors.Is(err, io.EOF) {
 			break

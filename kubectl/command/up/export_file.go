@@ -1,7 +1,6 @@
 package up
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -20,11 +19,11 @@ import (
 	"github.com/moby/sys/atomicwriter"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/yamlstream"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 	"github.com/steading-dev/steading/kubectl/project/manifest"
@@ -109,7 +108,7 @@ func (m *gitManifest) decode(content []byte) error {
 	if before, _, found := strings.Cut("\n"+string(content), "\n<<<<<<< "); found {
 		return fmt.Errorf("it has a merge conflict in line %d", strings.Count(before, "\n")+1)
 	}
-	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))); ; {
+	for documents := yamlstream.Documents(content); ; {
 		document, err := documents.Read()
 		if errors.Is(err, io.EOF) {
 			return nil

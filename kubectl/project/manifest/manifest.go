@@ -2,7 +2,6 @@
 package manifest
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"io"
@@ -10,11 +9,11 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 var environmentType = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
@@ -46,8 +45,12 @@ func Of(e *steading.Environment) *Manifest {
 
 // Read returns the only Environment in a stream of YAML documents. It skips other kinds, and rejects unknown fields.
 func Read(r io.Reader) (*steading.Environment, error) {
+	text, err := io.ReadAll(r)
+	if err != nil {
+		return nil, err
+	}
 	var found []*steading.Environment
-	for documents := utilyaml.NewYAMLReader(bufio.NewReader(r)); ; {
+	for documents := yamlstream.Documents(text); ; {
 		document, err := documents.Read()
 		if errors.Is(err, io.EOF) {
 			break

@@ -1,7 +1,6 @@
 package minresources
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,8 @@ import (
 	"helm.sh/helm/v3/pkg/engine"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 // Render renders a chart without a cluster, like helm template. The objects are sorted by file name.
@@ -48,7 +49,7 @@ func objectsIn(c *chart.Chart, manifests map[string]string) ([]*unstructured.Uns
 
 func decode(manifest string) ([]*unstructured.Unstructured, error) {
 	var out []*unstructured.Unstructured
-	d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewBufferString(manifest), 4096)
+	d := utilyaml.NewYAMLOrJSONDecoder(yamlstream.Terminated([]byte(manifest)), 4096)
 	for {
 		u := &unstructured.Unstructured{}
 		switch err := d.Decode(&u.Object); {

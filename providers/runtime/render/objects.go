@@ -1,7 +1,6 @@
 package render
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -10,15 +9,16 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 // Objects parses a manifest and flattens its Lists. It enforces no limits, so outside the renderer's child process it must be used only for
 // trusted manifests.
 func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 	var objs []*unstructured.Unstructured
-	docs := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(manifest)))
+	docs := yamlstream.Documents(manifest)
 	for {
 		doc, err := docs.Read()
 		if errors.Is(err, io.EOF) {

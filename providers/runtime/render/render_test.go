@@ -288,3 +288,15 @@ func BenchmarkRender(b *testing.B) {
 		}
 	}
 }
+
+// The runtime chart prints a Deployment's spec as the last line, so its length depends on the user's services.
+func TestRenderKeepsALastLineOf4096Bytes(t *testing.T) {
+	want := strings.Repeat("x", 4096-len("data: {a: }"))
+	have, err := New(Limits{}).Render(t.Context(), "acme", jobOf(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {a: "+want+"}\n"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(have.Objects) != 1 || !bytes.Contains(have.Objects[0], []byte(want)) {
+		t.Errorf("the ConfigMap has lost its data: %s", have.Objects)
+	}
+}
