@@ -100,6 +100,29 @@ func TestAKeptPortThatIsInUseIsNotReplaced(t *testing.T) {
 	}
 }
 
+func TestAStoppedPlaneKeepsItsPortUntilItIsRemoved(t *testing.T) {
+	dir := t.TempDir()
+	p, err := newPorts()
+	noError(t, err)
+	defer p.release()
+	kept, err := p.keep(t.Context(), dir, "web")
+	noError(t, err)
+	p.release()
+
+	p.candidate = func() int { return kept }
+	if port, err := p.reserve(); err == nil {
+		t.Fatalf("another component got the kept port %d", port)
+	}
+	if port, err := p.keep(t.Context(), dir, "web"); port != kept || err != nil {
+		t.Fatalf("the resumed plane got port %d (%v), want %d", port, err, kept)
+	}
+	p.release()
+	noError(t, os.RemoveAll(dir))
+	if _, err := p.reserve(); err != nil {
+		t.Errorf("the port of a removed plane is still kept: %v", err)
+	}
+}
+
 func TestAStoppedNodeKeepsItsSubnetUntilItIsRemoved(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	next := func() int {

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/netip"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -23,20 +21,7 @@ const reclaimTimeout = 30 * time.Second
 func (s *Subnet) Number() int { return s.n }
 
 // Keep reserves the subnet beyond this process, for as long as the given file contains the subnet's number.
-func (s *Subnet) Keep(file string) error {
-	if err := s.held.Truncate(0); err != nil {
-		return err
-	}
-	_, err := s.held.WriteAt([]byte(file), 0)
-	return errors.Join(err, s.held.Sync())
-}
-
-// isKept reports whether a stopped node has kept the locked subnet.
-func (s *Subnet) isKept() bool {
-	file, _ := io.ReadAll(s.held)          // The lock file is empty unless Keep was called.
-	number, _ := os.ReadFile(string(file)) // The file is missing once the node has been removed.
-	return string(number) == strconv.Itoa(s.n)
-}
+func (s *Subnet) Keep(file string) error { return flock.Keep(s.held, file) }
 
 // Reclaim reserves the subnet that a node has used before.
 func Reclaim(ctx context.Context, n int) (*Subnet, error) {

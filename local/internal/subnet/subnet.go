@@ -87,16 +87,12 @@ func reserveSubnet(routes []netip.Prefix) (*Subnet, error) {
 		if s.overlaps(routes) {
 			continue
 		}
-		s.held, err = flock.Try(filepath.Join(dir, strconv.Itoa(n)))
+		s.held, err = flock.TryUnkept(filepath.Join(dir, strconv.Itoa(n)))
 		if errors.Is(err, flock.ErrLocked) {
 			continue
 		}
 		if err != nil {
 			return nil, err
-		}
-		if s.isKept() {
-			s.Release()
-			continue
 		}
 		return s, nil
 	}
