@@ -20,7 +20,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client/display"
-	"github.com/steading-dev/steading/internal/retention"
+	"github.com/steading-dev/steading/internal/clockskew"
 )
 
 var errNoBackups = errors.New("backups are not available on this platform: ask its operator to install provider-backup")
@@ -168,7 +168,7 @@ func (c *Client) ChooseBackup(ctx context.Context, e *steading.Environment, expo
 
 func chooseNewest(all []Backup, e *steading.Environment, progress io.Writer) (Backup, error) {
 	all = slices.DeleteFunc(all, func(b Backup) bool { return !b.Status.Sealed() || b.Trigger == triggerRestore })
-	misdated := func(b Backup) bool { return retention.InFuture(b.AsOf, time.Now()) }
+	misdated := func(b Backup) bool { return clockskew.InFuture(b.AsOf, time.Now()) }
 	i := slices.IndexFunc(all, func(b Backup) bool { return b.Good() && !misdated(b) })
 	if i < 0 {
 		i = slices.IndexFunc(all, Backup.Good)

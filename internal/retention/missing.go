@@ -5,6 +5,8 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/internal/clockskew"
 )
 
 // The reasons of a defect that mean that files are missing from the bucket.
@@ -37,7 +39,7 @@ func (s *State) TrackMissing(b Backup) {
 	switch {
 	case !s.isMissing(b):
 		b.MissingSince = nil
-	case b.MissingSince == nil || InFuture(b.MissingSince.Time, s.Now):
+	case b.MissingSince == nil || clockskew.InFuture(b.MissingSince.Time, s.Now):
 		b.MissingSince = new(metav1.NewTime(s.Now).Rfc3339Copy())
 	}
 }

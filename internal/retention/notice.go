@@ -6,6 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/clockskew"
 )
 
 // never is later than any date of a backup.
@@ -27,10 +28,10 @@ func CorrectNotice(e *v1alpha1.EnvironmentExport, now time.Time) {
 	n := e.Notice
 	switch {
 	case n == nil:
-	case InFuture(n.Until.Add(-Grace), now):
+	case clockskew.InFuture(n.Until.Add(-Grace), now):
 		e.Notice = &v1alpha1.Notice{Withdrawn: &n.Until}
 		GiveNotice(e, now)
-	case n.Withdrawn != nil && !InFuture(n.Withdrawn.Add(-Grace), now):
+	case n.Withdrawn != nil && !clockskew.InFuture(n.Withdrawn.Add(-Grace), now):
 		if n.Withdrawn.After(now) {
 			GiveNotice(e, now)
 		}
@@ -45,7 +46,7 @@ func (s *State) NeedsNotice(b Backup) bool {
 	if !b.Sealed() || end.IsZero() || s.isMissing(b) || b.Notice != nil && b.Notice.Until.Time.Equal(end) {
 		return false
 	}
-	return s.Now.Sub(end) > tolerance && s.Now.Sub(s.due(b, map[Backup]bool{})) > tolerance && !s.isOutlasted(b, s.Now.Add(Grace))
+	return s.Now.Sub(end) > clockskew.Tolerance && s.Now.Sub(s.due(b, map[Backup]bool{})) > clockskew.Tolerance && !s.isOutlasted(b, s.Now.Add(Grace))
 }
 
 // Next returns the next time at which a backup can expire, or zero.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/clockskew"
 )
 
 // isReplaced reports whether a backup that stays makes b dispensable.
@@ -22,7 +23,7 @@ func (d *decider) isReplaced(b Backup) bool {
 
 // succeeds reports whether newer is a later good backup, which everybody who can open b can also open.
 func (s *State) succeeds(newer, b Backup) bool {
-	return newer.Good() && newer.SafetyOf == "" && newer.Began().After(b.Began()) && !InFuture(newer.Began(), s.Now) &&
+	return newer.Good() && newer.SafetyOf == "" && newer.Began().After(b.Began()) && !clockskew.InFuture(newer.Began(), s.Now) &&
 		opensWith(newer.Encryption, b.Encryption) && !s.isMissing(newer) &&
 		(s.Stored == nil || !slices.ContainsFunc(newer.bases(), func(id string) bool { return !s.Stored[id] }))
 }

@@ -17,15 +17,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-const (
-	// Grace is the length of a notice. It is also how long a failed clone can be retried, and how long missing files are awaited.
-	Grace = 7 * 24 * time.Hour
-	// tolerance is how far the clock may be from a date before the date counts as overdue, or as in the future.
-	tolerance = time.Hour
-)
-
-// InFuture reports whether the time of a past event shows that the clock was wrong then, or is wrong now.
-func InFuture(t, now time.Time) bool { return t.Sub(now) > tolerance }
+// Grace is the length of a notice. It is also how long a failed clone can be retried, and how long missing files are awaited.
+const Grace = 7 * 24 * time.Hour
 
 // A Backup is one environment's entry in the status of a TenantExport. Changes to it apply to that status.
 type Backup struct {

@@ -27,6 +27,8 @@ var unknownTo = map[string][]string{
 	"internal/client":     {cobra, "golang.org/x/term"},
 	"gate":                unknownToGate,
 	"package/images/gate": unknownToGate,
+	// The providers' kinds import client-go, which doubles the size of the mover, and takes a tenth of its pod's memory.
+	"package/images/unit": {"k8s.io/client-go", module + "apis/backup", module + "apis/engine", module + "apis/forgejo", module + "apis/runtime"},
 }
 
 // reach returns a chain of imports from a package to a forbidden one, or nil. It does not descend into apis, whose types register

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/internal/retention"
+	"github.com/steading-dev/steading/internal/clockskew"
 )
 
 // ErrSkip is returned by an [Opener] to skip a backup bundle that the caller may not access.
@@ -38,7 +38,7 @@ func Choose(ctx context.Context, s Source, tenant, environment string, now time.
 			passedOver = append(passedOver, fmt.Sprintf("backup %s was skipped, since %v", export, err))
 		case err != nil:
 			return nil, passedOver, err
-		case b.Defect() == nil && !now.IsZero() && retention.InFuture(b.CreatedAt, now):
+		case b.Defect() == nil && !now.IsZero() && clockskew.InFuture(b.CreatedAt, now):
 			if misdated == nil {
 				misdated, newerThanMisdated = b, len(passedOver)
 			}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/clockskew"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
@@ -61,7 +62,7 @@ func (t *tenantState) isLastScheduled(export *v1alpha1.TenantExport) bool {
 	}
 	return !slices.ContainsFunc(t.exports, func(other v1alpha1.TenantExport) bool {
 		return other.Spec.Trigger == v1alpha1.TriggerSchedule && slices.Equal(other.Spec.Environments, export.Spec.Environments) &&
-			export.CreationTimestamp.Before(&other.CreationTimestamp) && !retention.InFuture(other.CreationTimestamp.Time, t.Now)
+			export.CreationTimestamp.Before(&other.CreationTimestamp) && !clockskew.InFuture(other.CreationTimestamp.Time, t.Now)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/steading-dev/steading/internal/clockskew"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
@@ -46,7 +47,7 @@ func (l *listing) modifiedIn(id string) (times []time.Time) {
 func (l *listing) addTo(s *retention.State) {
 	s.Stored = bundle.Stored(l.entries)
 	for _, b := range s.Backups {
-		if at, imported := l.modified[bundle.Key(b.Bundle, bundle.ImportedFile)]; imported && !retention.InFuture(at, s.Now) {
+		if at, imported := l.modified[bundle.Key(b.Bundle, bundle.ImportedFile)]; imported && !clockskew.InFuture(at, s.Now) {
 			retention.GiveNotice(b.EnvironmentExport, at)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/clockskew"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
@@ -172,11 +173,11 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 		}
 		return s.Due(p.latestPast(times...), p.now, p.settings.Window.Duration())
 	}
-	misdated := newest(func(r record) bool { return r.hasFiles() && retention.InFuture(r.Began(), p.now) })
+	misdated := newest(func(r record) bool { return r.hasFiles() && clockskew.InFuture(r.Began(), p.now) })
 	if misdated != nil {
 		defer p.reportMisdated(*misdated) // A failure of the last backup is more urgent, and only the first problem is shown.
 	}
-	records = slices.DeleteFunc(records, func(r record) bool { return retention.InFuture(r.Began(), p.now) })
+	records = slices.DeleteFunc(records, func(r record) bool { return clockskew.InFuture(r.Began(), p.now) })
 	scheduled := newest(func(r record) bool { return r.Scheduled })
 	if scheduled != nil && scheduled.Reason == failure.NotOnKubernetes && c.Status.Namespace == "" {
 		return // Stop: the environment is on a machine, so further exports would fail too.
@@ -215,7 +216,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 // latestPast returns the latest of the times that are not in the future. A time that was recorded under a wrong clock would otherwise
 // suppress a schedule until that time.
 func (p *plan) latestPast(times ...time.Time) time.Time {
-	times = slices.DeleteFunc(times, func(t time.Time) bool { return retention.InFuture(t, p.now) })
+	times = slices.DeleteFunc(times, func(t time.Time) bool { return clockskew.InFuture(t, p.now) })
 	if len(times) == 0 {
 		return p.now.Add(-p.settings.Window.Duration())
 	}

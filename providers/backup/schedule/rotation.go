@@ -10,6 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/clockskew"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/policy"
 )
@@ -34,7 +35,7 @@ func unselected(settings steading.TenantBackup, s *retention.State) (candidates 
 	for _, b := range s.Backups {
 		r := record{b}
 		switch _, twice := byBundle[r.Bundle]; {
-		case !r.Scheduled || !r.Phase.Final() || retention.InFuture(r.Began(), s.Now):
+		case !r.Scheduled || !r.Phase.Final() || clockskew.InFuture(r.Began(), s.Now):
 		case !r.hasFiles():
 			failures[r.Name]++
 			if failures[r.Name] > keptFailures {
