@@ -89,7 +89,7 @@ linters:
       # Generated deep copies have pointer receivers, even if the type's other methods have value receivers.
       - path: ^apis/
         linters: [recvcheck]
-      # The type of each API group's SchemeBuilder is part of the released Go API.
+      # Each API group registers its kinds with controller-runtime's SchemeBuilder.
       - path: ^apis/.*group\.go
         linters: [staticcheck]
         text: scheme\.Builder is deprecated

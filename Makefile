@@ -33,7 +33,7 @@ PROVIDERS := runtime forgejo engine backup
 NODE ?= auto
 # The registry and path that packages are built for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
-VERSION ?= v0.10.0
+VERSION ?= v0.11.0
 # true puts everything directly below REGISTRY, for a registry that allows no further level. Docker Hub implies it.
 FLAT ?= false
 # Base image of the default runtime, which provides its shell and tools. A digest makes the build reproducible. Empty means no base image.

@@ -17,8 +17,7 @@ func InspectCommand() []string { return []string{Path, "inspect"} }
 // the connections that have the same argument.
 const HangUp = "hang-up"
 
-// SessionsSupported is a subcommand that does nothing, for feature detection. It fails with the agent of a runtime chart before 0.6.0,
-// whose sync command rejects a [SessionArgument].
+// SessionsSupported is a subcommand that does nothing. Only the plugin of v0.10.0 runs it, so remove it in v0.12.0.
 const SessionsSupported = "sessions-supported"
 
 // SessionArgument returns the argument that marks a connection with the ID of the user's session.

@@ -39,7 +39,7 @@ ContextNotRunning:
 ContextFull:
   conditions: [Placed]
   means: The named Context is full. Environments that are being deleted also count.
-  do: Delete an environment on that Context, raise its `maxEnvironments`, or choose another Context.
+  do: Move an environment off that Context, raise its `maxEnvironments`, or choose another Context.
 PlatformClusterDenied:
   conditions: [Placed]
   means: The Tenant's `spec.platformCluster` forbids the platform's cluster.
@@ -51,15 +51,19 @@ NoContextRunning:
 AllContextsFull:
   conditions: [Placed]
   means: Every running Context is full.
-  do: Delete an environment, raise a Context's `maxEnvironments`, or add a Context.
+  do: Back up and delete an environment, raise a Context's `maxEnvironments`, or add a Context.
 EnvironmentLimitReached:
   conditions: [Admitted]
   means: The tenant has reached `spec.quota.maxEnvironments`.
-  do: Delete an environment, or have the operator raise the limit.
+  do: Back up and delete an environment, or have the operator raise the limit.
 PersonLimitReached:
   conditions: [Admitted]
   means: The environments of the user in `spec.person` would exceed the Tenant's `spec.quota.perPerson`.
-  do: Delete one of that user's environments, reduce the size of one, or have the operator raise the limit.
+  do: Back up and delete one of that user's environments, reduce the size of one, or have the operator raise the limit.
+LastBackupExists:
+  conditions: [Admitted]
+  means: The claim was applied from a manifest, and the last backup of a deleted environment with the same name still exists. Nothing was created.
+  do: "Set `spec.from: {}` in the manifest to restore the data, or set the annotation in the message to start empty."
 NeedsCluster:
   conditions: [Admitted]
   means: The claim uses a feature that machines do not support.
@@ -141,7 +145,7 @@ OverEnvironmentCap:
 OverTenantTotal:
   conditions: [Admitted]
   means: The tenant's total quota is used up.
-  do: Lower the size, delete an environment, or have the operator raise `spec.quota.total`.
+  do: Lower the size, back up and delete an environment, or have the operator raise `spec.quota.total`.
 OverMachineSize:
   conditions: [Admitted]
   means: The size is larger than the CPUs or the memory of the environment's machine.
@@ -149,7 +153,7 @@ OverMachineSize:
 ContextImmutable:
   conditions: [Placed, Reachable]
   means: An environment, or a Context with environments, cannot move to another cluster or machine.
-  do: Revert the change, or delete the environments first.
+  do: Revert the change. `kubectl steading move` moves an environment with its data.
 TenantNotReady:
   conditions: [Admitted]
   except:
@@ -289,8 +293,8 @@ Gated:
   means: Requests pass through the auth proxy (gate), or no longer need it.
 GateMissing:
   conditions: [Exposed, GateReady]
-  means: The operator has not enabled the auth proxy (gate), or it cannot be installed on the cluster. URLs that require sign-in stay unreachable.
-  do: Set `spec.gate` in the ClusterProviderConfig, or give the Context's credential the permission that the message names.
+  means: The operator has not enabled the auth proxy (gate), or it cannot be installed on the cluster. URLs that require sign-in are not published.
+  do: Set `spec.gate` in the ClusterProviderConfig, or give the Context's credential the permission that the message names. Or set `spec.expose.access` to `Public`.
 GateDown:
   conditions: [Exposed, GateReady]
   means: No pod of the auth proxy (gate) is ready. URLs that require sign-in stay unreachable, and requests do not start the environment.
@@ -383,8 +387,8 @@ CheckFailing:
   do: "If {container} should be ready by now, fix {check} or read its log: `{logs}`"
 QuotaExceeded:
   conditions: [ComponentsDeployed, Deployed]
-  means: A pod does not fit the environment's quota.
-  do: Raise `spec.size` as the message suggests, or remove other pods.
+  means: A pod or a volume does not fit the environment's quota.
+  do: Raise `spec.size` as the message suggests, or remove other pods or retained volumes.
 Unschedulable:
   conditions: [ComponentsDeployed, Deployed]
   except:
@@ -393,6 +397,10 @@ Unschedulable:
       why: An autoscaler may add a node. The health is `Degraded` once the deployment has failed.
   means: No node has enough capacity for the pod.
   do: Wait for the autoscaler, add capacity to the cluster, or lower `spec.size`.
+VolumeUnbound:
+  conditions: [ComponentsDeployed, Deployed]
+  means: The cluster has not provisioned a volume of the pod.
+  do: Have the cluster's administrator check its default StorageClass with `kubectl steading doctor`.
 ValuesUnusable:
   conditions: [ComponentsDeployed, Deployed]
   means: A Secret or ConfigMap that the claim references is missing, malformed or too large.
@@ -443,7 +451,7 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this persists, install the named package.
 Current:
-  conditions: [CredentialCurrent, DefinitionsCurrent, DeletionSaved, Observed, Processed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown]
+  conditions: [CredentialCurrent, DefinitionsCurrent, DeletionSaved, Observed, Processed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown, VolumesHealthy]
   class: ok
   means: The subject of the condition is up to date.
 UpdateAvailable:
@@ -452,9 +460,9 @@ UpdateAvailable:
   means: A newer version is waiting for its window, for a request, or for the environment to run.
   do: To apply it now, run `kubectl steading update`.
 Updating:
-  conditions: [Deployed, Updated]
+  conditions: [ComponentsDeployed, Deployed, Updated]
   class: wait
-  means: An update or its rollback is in progress, or the registry is being queried for the first time.
+  means: An update, its backup or its rollback is in progress, or the registry is being queried for the first time.
 UpdateFailed:
   conditions: [Deployed, Updated]
   means: A newer version failed, and was rolled back. The message reports what happened to the data.
@@ -508,7 +516,7 @@ Suspended:
     argocd:
       class: failure
       why: The message of a healthy Tenant mentions that its backups have stopped. A suspended RunnerPool is `Healthy`.
-  means: A RunnerPool's `spec.suspend` is true, or a Tenant's `spec.backup` was removed.
+  means: A RunnerPool's `spec.suspend` is true, or a Tenant's backups have stopped because the platform's backup storage was removed.
   do: Revert that change.
 JobNamespaceRefused:
   conditions: [RunnersMade]
@@ -565,7 +573,7 @@ Restored:
 PartiallyRestored:
   conditions: [Restored]
   class: ok
-  means: Everything was restored except the data that the message lists, such as a dump for which the environment has no service, or an external bucket.
+  means: Everything was restored except the data that the message lists, such as a dump that its service can no longer load.
   do: If you need that data, correct the cause in the message, and load the data again with `kubectl steading restore NAME --from BACKUP`, or with `--data-from ENVIRONMENT` for the data of another environment.
 DataCheckFailed:
   conditions: [Restored]
@@ -622,8 +630,9 @@ RehearsalFailed:
   do: Fix the cause in the message. The next successful restore test clears this reason.
 NoSchedule:
   conditions: [BackedUp]
-  means: Neither the Tenant nor any of its environments has a schedule, so nothing is backed up.
-  do: Set `spec.backup.schedule` on the Tenant, or on each Environment that needs backups.
+  class: note
+  means: The Tenant's `spec.backup.schedule` is `none`, and none of its environments has a schedule, so no backups are scheduled.
+  do: Remove that value, or set `spec.backup.schedule` on each Environment that needs backups.
 StoreNearlyFull:
   conditions: [BackedUp]
   means: The built-in object store, which all tenants share, is at least 80% full. Backups still succeed while they fit.
@@ -638,8 +647,20 @@ HookFailed:
   do: Fix the hook. The next backup in which it succeeds clears this reason.
 BundleShrunk:
   conditions: [BackedUp]
-  means: An environment's backup shrank by more than half, so its earlier backups do not expire.
+  means: An environment's backup shrank by more than half, or one of its volumes, databases or Secrets was emptied. Earlier backups are kept.
   do: If no data was lost, annotate the TenantExport that the message names with `steading.dev/size-accepted=true`.
+DataOmitted:
+  conditions: [BackedUp]
+  means: An environment's newest backup omits something that an earlier backup has, such as a deleted Secret. The earlier backup is kept.
+  do: Fix the cause that the message names, or restore the earlier backup. If the omission is intended, run the command in the message.
+BackupHeld:
+  conditions: [BackedUp]
+  means: A backup is due for deletion, but a refused clone, a lost volume or an interrupted restore still needs it.
+  do: Correct or delete the clone, or restore the environment, before the date in the message.
+BackupsOverdue:
+  conditions: [BackedUp]
+  means: Backups that should already have been deleted have got seven more days.
+  do: Restore or download the backups that you still need, before the date in the message.
 Delivered:
   conditions: [Notified]
   class: ok
@@ -650,7 +671,7 @@ NoReceivers:
   means: The Tenant no longer has `spec.notifications`.
 DeliveryFailed:
   conditions: [Notified]
-  means: A URL did not accept a notification or a heartbeat. The delivery is retried, and the other URLs are not affected.
+  means: A recipient did not accept a notification or a heartbeat. The delivery is retried, and the other recipients are not affected.
   do: Have an operator check the receiver, and its URL in the Secret that `spec.notifications.secretRef` names.
 ReceiversInvalid:
   conditions: [Notified]
@@ -711,6 +732,34 @@ ResizeFailed:
   conditions: [VolumesGrown]
   means: The cluster could not give a volume its new size. The volume keeps its data and its old size.
   do: Show the message to the administrator of the cluster's storage.
+VolumeNearlyFull:
+  conditions: [VolumesHealthy]
+  means: A volume is at least 90% full.
+  do: Delete files, or enlarge the volume.
+VolumeOutOfInodes:
+  conditions: [VolumesHealthy]
+  means: A volume has used at least 90% of its inodes, which limit the number of files.
+  do: Delete files, or enlarge the volume.
+VolumeFull:
+  conditions: [VolumesHealthy]
+  means: A volume has no free space, so writes fail.
+  do: Delete files, or enlarge the volume.
+VolumeReadOnly:
+  conditions: [VolumesHealthy]
+  means: A volume's file system rejects writes after an error.
+  do: Restart the whole environment, which mounts the volume again.
+SharedDiskFailing:
+  conditions: [VolumesHealthy]
+  means: Volumes are directories on a disk that is nearly full or read-only.
+  do: Show the message to the administrator of the cluster's storage.
+SaveFailing:
+  conditions: [Scheduled]
+  means: The idle timeout does not stop the environment, because Redis cannot save its keys.
+  do: Delete files on its volume, or enlarge the volume.
+KeysLost:
+  conditions: [DataKept]
+  means: Redis could not save before a stop, and lost its recent changes.
+  do: Delete files on its volume, or enlarge the volume. Restore a backup if it is newer.
 Listening:
   conditions: [Listening]
   class: ok

@@ -224,8 +224,7 @@ func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func
 		if err != nil {
 			return err
 		}
-		// Use strict field validation. With the Account CRD of v0.5.0, the API server would otherwise drop status.sessions without an
-		// error.
+		// Use strict field validation, so that an outdated CRD does not drop a field silently during an upgrade.
 		strict := metav1.UpdateOptions{FieldValidation: metav1.FieldValidationStrict}
 		_, err = p.client.Resource(accounts).UpdateStatus(ctx, &unstructured.Unstructured{Object: fields}, strict)
 		return err

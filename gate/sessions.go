@@ -25,6 +25,8 @@ type Sessions interface {
 	Of(r *http.Request) (Person, error)
 	// Config returns a client configuration that accesses the API server as a user whom Of has returned. It renews its own token.
 	Config(ctx context.Context, p Person) (*rest.Config, error)
+	// IsListed reports whether a Tenant lists a user or one of the user's groups. The role follows when that Tenant has been reconciled.
+	IsListed(p Person) bool
 }
 
 type sessions struct {

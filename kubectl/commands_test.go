@@ -18,6 +18,7 @@ func TestEachCommandHasExamplesWhoseFlagsExist(t *testing.T) {
 		for _, example := range examples {
 			line, _, _ := strings.Cut(example, "\n")
 			line, _, _ = strings.Cut(line, " | ")
+			line, _, _ = strings.Cut(line, " && ")
 			found, args, _ := cmd.Find(strings.Fields(line))
 			if err := found.ParseFlags(args); err != nil {
 				t.Errorf("%s%s: %v", cmd.Name(), line, err)

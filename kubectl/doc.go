@@ -23,5 +23,5 @@
 // in gate/mcp/tools.
 //
 // The plugin bases its decisions on fields wherever they exist. It examines the text of a message only for errors of Kubernetes and of
-// container runtimes that have no such field, and for the status of older platforms.
+// container runtimes that have no such field.
 package kubectl

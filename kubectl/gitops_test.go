@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
@@ -63,6 +63,7 @@ var otherCommands = map[string]string{
 	// These commands need a running container, a forge or a second cluster before they write. Their writes pass through the same guard.
 	"wake an environment with an annotation":           "attach code connect cp exec open run ssh",
 	"update a Context from another cluster":            "context",
+	"print the steps to take in git instead":           "move",
 	"kill a runner with an annotation":                 "runners",
 	"write with the code of stop, up or delete":        "build mcp preview sync ui wait",
 	"reject a platform that was not installed by them": "install uninstall",

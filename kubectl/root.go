@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/command/lifecycle"
 	"github.com/steading-dev/steading/kubectl/command/login"
 	"github.com/steading-dev/steading/kubectl/command/mcp"
+	"github.com/steading-dev/steading/kubectl/command/move"
 	"github.com/steading-dev/steading/kubectl/command/network"
 	"github.com/steading-dev/steading/kubectl/command/plan"
 	"github.com/steading-dev/steading/kubectl/command/preview"
@@ -69,6 +70,7 @@ func Command(pluginVersion string) *cobra.Command {
 		},
 	}
 	c := client.New(root.PersistentFlags())
+	c.PluginVersion = pluginVersion
 	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), composeconfig.Command(), ui.Command(c))
 	add(root, groupInspect, runners.Command(c), usage.Command(c), dailyreport.Command(c), version.Command(c))
@@ -77,14 +79,27 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupManage, preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupManage, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
 	add(root, groupManage, lifecycle.UpdateCommand(c), network.Command(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
-	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
+	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c), move.Command(c))...)
 	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))
 	add(root, groupSetUp, doctor.Command(c), invite.Command(c), contexts.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
+	explainErrors(root, c)
 	composecompat.Add(root)
 	completeKubectlFlags(root, c)
 	shortenHelp(root)
 	return root
+}
+
+// explainErrors makes a command and its subcommands report both versions if they fail because the platform is older than the plugin.
+func explainErrors(cmd *cobra.Command, c *client.Client) {
+	if run := cmd.RunE; run != nil {
+		cmd.RunE = func(cmd *cobra.Command, args []string) error {
+			return version.ExplainOlderPlatform(cmd.Context(), c, run(cmd, args))
+		}
+	}
+	for _, sub := range cmd.Commands() {
+		explainErrors(sub, c)
+	}
 }
 
 func add(root *cobra.Command, group string, commands ...*cobra.Command) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,7 +15,6 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/internal/yamlstream"
@@ -174,21 +172,11 @@ func ReadObjects(path string) ([]*unstructured.Unstructured, error) {
 }
 
 func parseObjects(manifests []byte) ([]*unstructured.Unstructured, error) {
-	var objects []*unstructured.Unstructured
-	for d := utilyaml.NewYAMLOrJSONDecoder(yamlstream.Terminated(manifests), 4096); ; {
-		o := &unstructured.Unstructured{}
-		if err := d.Decode(&o.Object); err != nil {
-			if errors.Is(err, io.EOF) {
-				return objects, nil
-			}
-			return nil, err
-		}
-		if len(o.Object) == 0 {
-			continue // The document has only comments.
-		}
+	objects, err := yamlstream.Objects(manifests)
+	for i, o := range objects {
 		if o.GetKind() == "" || o.GetName() == "" {
-			return nil, fmt.Errorf("object %d has no kind or no name", len(objects)+1)
+			return nil, fmt.Errorf("object %d has no kind or no name", i+1)
 		}
-		objects = append(objects, o)
 	}
+	return objects, err
 }

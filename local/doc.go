@@ -6,7 +6,8 @@
 //
 // As root on Debian 12, a plane can have a real node instead of KWOK. containerd, kubelet and kube-proxy then run in their own Linux
 // namespaces. CoreDNS, a volume provisioner, a network policy controller and Crossplane run as pods. The API server listens on a veth pair
-// between the machine and the node instead of 127.0.0.1.
+// between the machine and the node instead of 127.0.0.1. Volumes are directories by default, and package blockvolumes provides
+// a second StorageClass.
 //
 // Any number of planes may run at once. Each picks free ports and writes below one directory. Every component that is not part of
 // Kubernetes runs under its own ServiceAccount, with the roles that its project ships.

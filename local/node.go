@@ -150,6 +150,9 @@ func (p *Plane) startNode(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := p.startBlockVolumes(ctx); err != nil {
+		return err
+	}
 	if err := p.startContainerd(ctx); err != nil {
 		return err
 	}
@@ -194,7 +197,7 @@ func (p *Plane) registryHost() string {
 	return p.registry.Host()
 }
 
-// releaseNode releases the node's subnet, cgroups and registry.
+// releaseNode releases the node's subnet, cgroups, registry and loop devices.
 func (p *Plane) releaseNode() error {
 	if p.subnet == nil {
 		return nil
@@ -203,6 +206,9 @@ func (p *Plane) releaseNode() error {
 	errs := []error{RemoveCgroups(p.dir)}
 	if p.registry != nil {
 		errs = append(errs, p.registry.Stop())
+	}
+	if p.disks != nil {
+		errs = append(errs, p.disks.Close())
 	}
 	return errors.Join(errs...)
 }

@@ -23,6 +23,7 @@ import (
 	xppkgv1 "github.com/crossplane/crossplane/apis/v2/pkg/v1"
 	xppkgv1beta1 "github.com/crossplane/crossplane/apis/v2/pkg/v1beta1"
 
+	"github.com/steading-dev/steading/local/blockvolumes"
 	"github.com/steading-dev/steading/local/internal/subnet"
 	"github.com/steading-dev/steading/local/toolchain"
 )
@@ -108,6 +109,7 @@ type Plane struct {
 	// Set only with a real node.
 	subnet     *subnet.Subnet
 	registry   *Registry
+	disks      *blockvolumes.Disks
 	images     map[Tool]string
 	stockNode  bool
 	onOwnDisk  []string

@@ -321,8 +321,8 @@ spec:
               server:
                 description: |-
                   Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
-                  operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
-                  either spec.server or spec.machine.
+                  operator allows them. Redirects are not followed. While environments are on the context, a new URL must lead to the same cluster.
+                  Default: none; set either spec.server or spec.machine.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
@@ -374,6 +374,11 @@ spec:
                   a cluster.
                 format: int64
                 type: integer
+              credential:
+                description: |-
+                  Credential identifies the source and the version of the credential in use. It never contains the credential itself. Absent for a
+                  machine.
+                type: string
               environments:
                 description: Environments reports how many environments are on the
                   context, and how many more it accepts.
@@ -425,6 +430,11 @@ spec:
                 - Draining
                 - Deleting
                 - DeletionBlocked
+                type: string
+              rejectedCredential:
+                description: |-
+                  RejectedCredential identifies the spec's credential in the same way, if it was tried with spec.server and spec.caBundle and cannot
+                  replace the last working settings. The message gives the cause.
                 type: string
               version:
                 description: Version of the cluster's API server or the machine's

@@ -73,14 +73,13 @@ spec:
                   files:
                     description: |-
                       Files makes scheduled backups and the backups for clones copy the volumes of databases instead of dumping the databases, as spec.files
-                      of a TenantExport does. Other environments that start from this environment's data then prefer the newest backup that a user requested
-                      as files. Backups before an update or a deletion still contain dumps. Default false.
+                      of a TenantExport does. If the newest backup that a user requested has files, copies of this environment then get that backup
+                      instead of a newer scheduled one. Backups before an update or a deletion still contain dumps. Default false.
                     type: boolean
                   schedule:
                     description: |-
                       Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if the expression is invalid, or if it
-                      is more frequent than spec.backup.minInterval of the Tenant allows. It applies only if the Tenant has spec.backup. Default: the
-                      tenant's schedule.
+                      is more frequent than spec.backup.minInterval of the Tenant allows. Default: the tenant's schedule.
                     maxLength: 128
                     type: string
                 type: object
@@ -194,8 +193,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. After a timeout, its container is restarted. Default
-                            300.
+                            take. After a timeout, it is killed, and the hook fails.
+                            Default 300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -213,8 +212,8 @@ spec:
                         rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                     keepVolumes:
                       description: |-
-                        KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
-                        a later component of the same name reuses them. Set it before you remove the component. Default false.
+                        KeepVolumes retains the Secrets of a component without volumes when it is removed from the list. A component's volumes are always
+                        retained, with its Secrets, and are listed in status.keptVolumes. Default false.
                       type: boolean
                     name:
                       description: |-
@@ -460,7 +459,7 @@ spec:
                 description: |-
                   ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
                   capacity, in order of name. If the tenant has no Context, the default is the platform's cluster, provided that the tenant may use it.
-                  An environment cannot move after it is placed. A machine is used only if it is named here.
+                  The context of a placed environment is changed with kubectl steading move. A machine is used only if it is named here.
                 properties:
                   name:
                     description: Name of the Context, or "platform".
@@ -513,7 +512,8 @@ spec:
                     description: |-
                       Access specifies who may open the URLs: Owners (the Tenant's owners, and the users in spec.person and spec.sharedWith), Team (also
                       all members and viewers), SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict the access;
-                      status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Public.
+                      status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Team. An environment that
+                      starts from a backup gets at most status.inheritedAccess.
                     enum:
                     - Owners
                     - Team
@@ -644,8 +644,8 @@ spec:
               from:
                 description: |-
                   From names the backup that a new environment is restored from. Until the data is restored, only the environment's databases run. The
-                  field cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment
-                  starts empty.
+                  field can be added later only while the claim waits with the reason LastBackupExists. Changing or removing it has no effect once the
+                  restore has begun. Default: none, and the environment starts empty.
                 properties:
                   environment:
                     description: 'Environment names the environment that was exported.
@@ -658,9 +658,8 @@ spec:
                   export:
                     description: |-
                       Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
-                      backup of the environment that is complete and has no defect. A new environment that starts from another existing environment prefers
-                      the newest backup that a user requested as files, if that environment sets spec.backup.files or the Tenant sets
-                      spec.backup.keepObsolete.
+                      backup of the environment that is complete and has no defect. For a copy of another existing environment, see spec.backup.files of
+                      that environment.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -1461,7 +1460,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       timeoutSeconds:
                         description: TimeoutSeconds is how long each command may take.
-                          After a timeout, its container is restarted. Default 300.
+                          After a timeout, it is killed, and the hook fails. Default
+                          300.
                         format: int32
                         maximum: 21600
                         minimum: 1
@@ -1475,7 +1475,7 @@ spec:
                     description: |-
                       Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
                       service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
-                      name, as does any runtime with a runtime chart before 0.5.0.
+                      name.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -1495,8 +1495,9 @@ spec:
                   init:
                     description: |-
                       Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
-                      also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
-                      be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                      also lets a backup freeze the command, and lets a stop terminate commands that ignore signals when they run as the first process. Set
+                      init to false for a command that must be the first process. Default on a cluster: true if the command is known, and is not an init
+                      process itself. Default on a machine: true if command is set, or if the image starts only a shell, an interpreter or sleep.
                     type: boolean
                   localhost:
                     description: 'Localhost names services whose ports are also reachable
@@ -1519,7 +1520,8 @@ spec:
                         followsImage:
                           description: |-
                             FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
-                            volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
+                            volume or of the volume steading-mounts. Copied files that have not been modified are replaced or removed when the image changes them.
+                            Default false.
                           type: boolean
                         path:
                           description: Path in the container.
@@ -1751,9 +1753,8 @@ spec:
                         minimum: 1
                         type: integer
                       timeoutSeconds:
-                        description: |-
-                          TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
-                          Default: 10.
+                        description: 'TimeoutSeconds is how long one run of the check
+                          may take. It has no effect on a machine. Default: 10.'
                         format: int32
                         maximum: 600
                         minimum: 1
@@ -2265,8 +2266,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     files:
-                      description: 'Files are read-only configuration files. A change
-                        of their content restarts the service. Default: none.'
+                      description: |-
+                        Files are read-only configuration files. A change of their content restarts the service. A file at /.steading-mounts/PATH is instead
+                        copied to PATH, which must be in a mount of the volume steading-mounts. Default: none.
                       items:
                         description: A File is a configuration file in a container.
                         properties:
@@ -2386,8 +2388,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. After a timeout, its container is restarted. Default
-                            300.
+                            take. After a timeout, it is killed, and the hook fails.
+                            Default 300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -2401,7 +2403,7 @@ spec:
                       description: |-
                         Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
                         service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
-                        name, as does any runtime with a runtime chart before 0.5.0.
+                        name.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2451,7 +2453,8 @@ spec:
                           followsImage:
                             description: |-
                               FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
-                              volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
+                              volume or of the volume steading-mounts. Copied files that have not been modified are replaced or removed when the image changes them.
+                              Default false.
                             type: boolean
                           path:
                             description: Path in the container.
@@ -2683,9 +2686,9 @@ spec:
                           minimum: 1
                           type: integer
                         timeoutSeconds:
-                          description: |-
-                            TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
-                            Default: 10.
+                          description: 'TimeoutSeconds is how long one run of the
+                            check may take. It has no effect on a machine. Default:
+                            10.'
                           format: int32
                           maximum: 600
                           minimum: 1
@@ -3206,8 +3209,8 @@ spec:
                 - local-agent
                 type: string
                 x-kubernetes-validations:
-                - message: type is immutable; delete the environment and create it
-                    again
+                - message: type is immutable; create an environment with another name,
+                    so that this one keeps its data
                   rule: self == oldSelf
               update:
                 description: |-
@@ -3349,9 +3352,6 @@ spec:
                 add the tag to runtime.image, as in node:22
               rule: '!has(self.version) || !has(self.runtime) || !has(self.runtime.image)
                 || self.runtime.image.matches('':[^/]+$'')'
-            - message: spec.from can be set only on a new environment; to replace
-                the data of an existing environment, create a TenantRestore
-              rule: '!has(self.from) || has(oldSelf.from)'
             - message: 'spec.from and spec.backup are for ''type: runtime'' only;
                 remove them or set ''type: runtime'''
               rule: self.type == 'runtime' || !(has(self.from) || has(self.backup))
@@ -3386,8 +3386,8 @@ spec:
                 has(self.repository) || has(self.from) || has(self.backup) || has(self.hours)
                 || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size)
                 || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))'
-            - message: spec.builder and a builder's spec.person are immutable; delete
-                the environment and create it again
+            - message: spec.builder and a builder's spec.person are immutable; create
+                an environment with another name
               rule: has(self.builder) == has(oldSelf.builder) && (!has(self.builder)
                 || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person
                 && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope)
@@ -3528,6 +3528,25 @@ spec:
                   name:
                     description: Name of the Context, or "platform".
                     type: string
+                  outage:
+                    description: |-
+                      Outage is set while the platform cannot reach the context. The environment may still be running, and the other status fields show its
+                      last known state.
+                    properties:
+                      message:
+                        description: Message gives the cause.
+                        type: string
+                      reason:
+                        description: Reason of the Context's condition Reachable.
+                        type: string
+                      since:
+                        description: Since is when the outage was detected.
+                        format: date-time
+                        type: string
+                    required:
+                    - reason
+                    - since
+                    type: object
                   reason:
                     description: Reason is Requested, FirstWithRoom or PlatformFallback.
                     enum:
@@ -3539,6 +3558,15 @@ spec:
                 - name
                 - reason
                 type: object
+              defaultBackupsSkipped:
+                description: |-
+                  DefaultBackupsSkipped is the reason why the defaults of the Tenant's spec.backup.schedule and spec.backup.keepDeleted do not apply:
+                  Preview, Agent (the environment of a coding agent) or StoreUnreachable (its cluster cannot reach the built-in object store).
+                enum:
+                - Preview
+                - Agent
+                - StoreUnreachable
+                type: string
               deployedVersion:
                 description: DeployedVersion is the version that was last deployed
                   with success.
@@ -3820,6 +3848,16 @@ spec:
                 - reason
                 - ref
                 type: object
+              inheritedAccess:
+                description: |-
+                  InheritedAccess is the access of the environment in spec.from: the narrower of its access at the time of the backup and at the time
+                  of the copy. It limits the default of spec.expose.access. Absent if that environment was public.
+                enum:
+                - Owners
+                - Team
+                - SignedIn
+                - Public
+                type: string
               keepDeleted:
                 description: |-
                   KeepDeleted is the retention period of the final backup that is taken when the Environment is deleted. If it is absent, no final
@@ -3848,15 +3886,16 @@ spec:
                 x-kubernetes-list-type: atomic
               keptVolumes:
                 description: |-
-                  KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward
+                  KeptVolumes are the retained volumes, which a change has removed from a component or from spec.volumes. They count toward
                   spec.size.storage until they are purged.
                 items:
-                  description: A KeptVolume is a volume claim that is retained from
-                    a removed component, or that was removed from spec.volumes.
+                  description: A KeptVolume is a volume claim that is retained after
+                    a change has removed it from a component, from spec.volumes or
+                    from the runtime.
                   properties:
                     component:
                       description: Component that the volume belonged to. Empty if
-                        it was an entry of spec.volumes.
+                        it was an entry of spec.volumes, or the docker sidecar's volume.
                       type: string
                     inUse:
                       description: |-
@@ -4293,4 +4332,11 @@ spec:
         required:
         - spec
         type: object
+        x-kubernetes-validations:
+        - fieldPath: .spec.from
+          message: spec.from can be set only on a new environment; to replace the
+            data of an existing environment, create a TenantRestore
+          rule: '!has(self.spec.from) || has(oldSelf.spec.from) || has(oldSelf.status)
+            && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,
+            c.reason == ''LastBackupExists'')'
     served: true

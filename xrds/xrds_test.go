@@ -4,6 +4,7 @@ package xrds_test
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -24,9 +25,13 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/test/upgrade/recorded"
+	"github.com/steading-dev/steading/test/upgrade/released"
 )
 
 // definitions returns the CRDs that Crossplane generates from the XRDs in this folder, by kind.
@@ -196,10 +201,25 @@ func (c checker) check(obj, old map[string]any) error {
 	return errors.Join(errs...)
 }
 
-func TestExamplesAreValid(t *testing.T) {
+func TestExamplesAreValid(t *testing.T) { wantValidClaims(t, "../cluster/examples") }
+
+// The record of the public interface has no CEL rules, so only this test notices a rule that rejects a stored claim.
+func TestTheClaimsOfEachReleaseAreValid(t *testing.T) {
+	for _, r := range released.All {
+		wantValidClaims(t, filepath.Join("..", recorded.Dir(r), "claims.yaml"))
+	}
+}
+
+func TestAManifestThatAReleaseGeneratedIsValid(t *testing.T) {
+	wantValidClaims(t, "../kubectl/command/up/testdata/v0.9.0")
+}
+
+// wantValidClaims checks the claims in a YAML file, or in the YAML files of a directory.
+func wantValidClaims(t *testing.T, root string) {
+	t.Helper()
 	cs := checkers(t)
 	checked := 0
-	err := filepath.WalkDir("../cluster/examples", func(path string, d os.DirEntry, err error) error {
+	err := filepath.WalkDir(root, func(path string, d os.DirEntry, err error) error {
 		if err != nil || d.IsDir() || filepath.Ext(path) != ".yaml" {
 			return err
 		}
@@ -211,21 +231,25 @@ func TestExamplesAreValid(t *testing.T) {
 		raw = bytes.ReplaceAll(raw, []byte("${STEADING_REGISTRY}"), []byte("registry.example"))
 		dec := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(raw), 4096)
 		for {
-			u := &unstructured.Unstructured{}
-			if err := dec.Decode(&u.Object); errors.Is(err, io.EOF) {
+			var document json.RawMessage
+			if err := dec.Decode(&document); errors.Is(err, io.EOF) {
 				return nil
 			} else if err != nil {
+				return err
+			}
+			u := &unstructured.Unstructured{}
+			if err := utiljson.Unmarshal(document, &u.Object); len(document) > 0 && err != nil { // Like the API server, this keeps integers.
 				return err
 			}
 			if c, ok := cs[u.GetKind()]; ok {
 				checked++
 				if err := c.check(u.Object, nil); err != nil {
-					t.Errorf("%s: %v", path, err)
+					t.Errorf("%s: %s %s: %v", path, u.GetKind(), u.GetName(), err)
 				}
 			}
 		}
 	})
-	if err != nil || checked < 3 {
+	if err != nil || checked == 0 {
 		t.Fatalf("checked %d claims: %v", checked, err)
 	}
 }

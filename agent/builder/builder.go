@@ -69,7 +69,7 @@ type Result struct {
 	Digest string `json:"digest,omitempty"`
 	// User that the image runs as.
 	User string `json:"user,omitempty"`
-	// ModesSet is false for an agent before v0.6.0, which ignores the job's Modes.
+	// ModesSet is always true. Only the plugin of v0.10.0 reads it, so remove it in v0.12.0.
 	ModesSet bool `json:"modesSet,omitempty"`
 	// Limit is the resource limit that a failed job reached, if any.
 	Limit Limit `json:"limit,omitempty"`

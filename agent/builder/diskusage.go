@@ -8,11 +8,13 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
 const pollInterval = 100 * time.Millisecond
 
-// awaitFull returns [ErrFull] once folder uses 90% of its volume, before any write can fail.
+// awaitFull returns [ErrFull] once folder uses 90% of its volume's space or inodes, before any write can fail.
 //
 // Some volumes are directories on a node's disk and have no enforced limit. For those, the directory is measured whenever disk usage has
 // grown enough that the limit could have been reached.
@@ -20,11 +22,11 @@ func awaitFull(ctx context.Context, folder string, size int64) error {
 	// used is an upper bound on the directory's current size, which is unknown at first.
 	used, diskBefore := size, int64(0)
 	for {
-		var disk syscall.Statfs_t
-		if err := syscall.Statfs(folder, &disk); err != nil {
+		disk, err := diskspace.Measure(folder)
+		if err != nil {
 			return err
 		}
-		total, free := int64(disk.Blocks)*disk.Bsize, int64(disk.Bavail)*disk.Bsize //nolint:gosec // No disk has 2^63 blocks.
+		total, free := disk.Bytes, disk.FreeBytes
 		limit := min(size, total) / 10 * 9
 		used += max(0, total-free-diskBefore)
 		diskBefore = total - free
@@ -34,7 +36,7 @@ func awaitFull(ctx context.Context, folder string, size int64) error {
 		case used > limit:
 			used = measure(folder)
 		}
-		if used > limit {
+		if used > limit || lowOnInodes(disk, size) {
 			return ErrFull
 		}
 		select {
@@ -43,6 +45,12 @@ func awaitFull(ctx context.Context, folder string, size int64) error {
 		case <-time.After(pollInterval):
 		}
 	}
+}
+
+// lowOnInodes reports whether a volume uses 90% of its inodes. The inodes of a much larger disk are those of other volumes too, and deleting
+// the cache would not help.
+func lowOnInodes(disk diskspace.Usage, size int64) bool {
+	return disk.Bytes <= 2*size && disk.FreeInodes < disk.Inodes/10
 }
 
 // measure returns a directory's disk usage, like du -x. It skips the mounts of running build steps, which expose the same files again.

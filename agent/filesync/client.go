@@ -22,11 +22,6 @@ type Client struct {
 	// Reads counts how often the record was received from the agent. That happens in the first round, and whenever another client has
 	// changed the record.
 	Reads int
-	// Extended is false for the v0.4.0 agent, which does not support [Client.Adopt]. It is set by the first Begin.
-	Extended bool
-
-	// lastRequest is the highest request code that the agent supports. It is 0 for an agent before v0.6.0.
-	lastRequest int64
 
 	conn   *timedConn
 	in     *decoder
@@ -65,7 +60,7 @@ func (c *Client) Close() error {
 }
 
 // SetTimeout makes the connection fail with [ErrTimeout] when a request makes no progress for d. The agent also sends nothing while it scans
-// the volume for changes, and while it waits for the lock in the first round. The v0.4.0 agent sends nothing while waiting in any round.
+// the volume for changes, and while it waits for the lock in the first round.
 func (c *Client) SetTimeout(d time.Duration) { c.conn.timeout.Store(int64(d)) }
 
 // queue writes a request to the buffer without flushing it.
@@ -92,13 +87,8 @@ func (c *Client) Begin() error {
 	if err := c.readRecord(); err != nil || !first {
 		return err
 	}
-	e, err := c.Get(extensionsPath, io.Discard)
-	c.Extended = e.Kind == File
-	c.lastRequest = e.Size
-	if c.Extended {
-		c.queue(requestKeepAlive, func() {})
-	}
-	return err
+	c.queue(requestKeepAlive, func() {})
+	return nil
 }
 
 func (c *Client) readRecord() error {
@@ -120,7 +110,7 @@ func (c *Client) readRecord() error {
 // Check runs an empty round to verify that the agent responds. It sends begin and commit together, so a connection that breaks in between
 // does not hold the lock.
 func (c *Client) Check() error {
-	if c.Reads == 0 { // The first round detects the agent's features.
+	if c.Reads == 0 { // The first round also requests keep-alive messages.
 		if err := c.Begin(); err != nil {
 			return err
 		}
@@ -139,9 +129,9 @@ func (c *Client) Check() error {
 }
 
 // Exempt lists files whose changes in this round do not change the revisions of their parent directories. A file that is itself a [MountPoint]
-// still gets a new revision. An agent before v0.6.0 does not support this, and counts every change.
+// still gets a new revision.
 func (c *Client) Exempt(paths []string) {
-	if c.lastRequest >= requestExempt && len(paths) > 0 {
+	if len(paths) > 0 {
 		c.queue(requestExempt, func() { c.out.paths(paths) })
 	}
 }
@@ -204,7 +194,7 @@ func (c *Client) drop(request int64, name string) {
 }
 
 // Adopt records a fetched file, so that the next local edit is not a conflict. The zero Entry removes the path from the record. Adopt does
-// not modify the volume's files. It requires [Client.Extended].
+// not modify the volume's files.
 func (c *Client) Adopt(name string, e Entry) {
 	e.Mode &= 0o100
 	c.queue(requestAdopt, func() {

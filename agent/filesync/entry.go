@@ -46,6 +46,19 @@ func KindOf(mode fs.FileMode) Kind {
 	}
 }
 
+// ModeOf returns the mode that a file gets on the volume. Files are world-writable, except in read-only mounts. Files with the extension
+// .cnf are not world-writable either, because MySQL would ignore such a configuration file.
+func ModeOf(name string, original fs.FileMode, readOnly bool) fs.FileMode {
+	mode := fs.FileMode(0o666)
+	if readOnly || strings.HasSuffix(name, ".cnf") {
+		mode = 0o644
+	}
+	if original&0o100 != 0 {
+		mode |= 0o111
+	}
+	return mode
+}
+
 // List returns a directory's entries, unsorted. It looks up each name relative to the open directory, which is faster than using full
 // paths.
 func List(folder string) ([]fs.FileInfo, error) {

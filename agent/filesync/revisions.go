@@ -10,6 +10,7 @@ import (
 const (
 	dataFolder    = "data"
 	ownFolder     = "sync"
+	recordFile    = ownFolder + "/record"
 	revisionsFile = ownFolder + "/revisions"
 )
 

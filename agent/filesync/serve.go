@@ -13,6 +13,9 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
 type server struct {
@@ -31,10 +34,23 @@ type server struct {
 // Serve applies a [Client]'s requests to the volume at the given mount path, until the input is closed or times out.
 func Serve(volume string, in io.Reader, out io.Writer) error {
 	err := receive(volume, 0o777, in, out) // Every service may write, whatever its user.
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errors.New("the project's volume is full: delete files in it, or enlarge it. To enlarge it, raise x-steading.size at the top of the compose file and run kubectl steading up")
+	switch {
+	case errors.Is(err, syscall.EROFS):
+		return errors.New("the project's volume is read-only after an error of its file system: run kubectl steading restart, which mounts it again")
+	case isFull(err):
+		return explainFull(volume)
+	default:
+		return err
 	}
-	return err
+}
+
+// explainFull returns the error for a volume that has no free blocks or inodes.
+func explainFull(volume string) error {
+	state, remedy := "is full", "raise "+diskspace.SizeField(names.ProjectVolume)
+	if u, err := diskspace.Measure(volume); err == nil && u.Inodes > 0 && u.FreeInodes == 0 && u.FreeBytes > u.Bytes/10 {
+		state = fmt.Sprintf("has used all its %d inodes, which limit the number of files", u.Inodes)
+	}
+	return fmt.Errorf("the project's volume %s: delete files in it with kubectl steading exec, or %s and run kubectl steading up", state, remedy)
 }
 
 // ServeContexts is like [Serve], but for build contexts, whose directory modes end up in an image.
@@ -49,7 +65,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 	heard := withIdleTimeout(in)
 	defer heard.Close() //nolint:errcheck // Close cannot fail.
 	s := &server{
-		volume: volume, in: decompressing(heard), out: compressing(out), record: record{file: filepath.Join(volume, ownFolder, "record")},
+		volume: volume, in: decompressing(heard), out: compressing(out), record: record{file: filepath.Join(volume, recordFile)},
 		buffer: make([]byte, 64<<10), folderMode: folderMode,
 	}
 	if version := s.in.number(1 << 20); s.in.err == nil && version != protocol {
@@ -65,7 +81,25 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 	if s.round != nil {
 		err = errors.Join(err, s.round.end())
 	}
+	if diskspace.RejectsWrites(err) {
+		drain(heard)
+	}
 	return err
+}
+
+// drainPause is how long the input must be silent to count as drained. It is shorter than pingEvery.
+const drainPause = 2 * time.Second
+
+// drain discards the rest of a round, which the client sends without waiting for responses. If the agent exited with much unread input,
+// the container runtime would never end the exec, and the client would not get the error.
+func drain(in io.ReadCloser) {
+	silence := time.AfterFunc(drainPause, func() { _ = in.Close() })
+	defer silence.Stop()
+	for buffer := make([]byte, 64<<10); ; silence.Reset(drainPause) {
+		if _, err := in.Read(buffer); err != nil {
+			return
+		}
+	}
 }
 
 // withIdleTimeout returns a reader that fails after idleTimeout without input. A pod is not always notified when a connection closes.

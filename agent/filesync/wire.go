@@ -13,12 +13,11 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// protocol is the protocol version, which changes only when a message changes its meaning. Old agents remain in running pods and old
-// plugins on laptops, so new requests are added as extensions that the client detects.
+// protocol is the protocol version, which changes only when a message changes its meaning. The plugin and the agents of the previous
+// release must keep working.
 const protocol = 1
 
-// extensionsPath is a virtual path for feature detection. A get request for it returns a file only if the agent supports extensions. The
-// file's size is the highest request code that the agent supports, or 0 for the v0.5.0 agent.
+// extensionsPath is a virtual path whose size is the highest request code. Only the plugin of v0.10.0 reads it, so remove it in v0.12.0.
 const extensionsPath = ".steading/extensions/1"
 
 // Request codes that the client sends. Only requestBegin, requestInside, requestGet and requestCommit have responses, so changes cost no
@@ -33,10 +32,8 @@ const (
 	requestInside
 	requestGet
 	requestCommit
-	// The extensions, since v0.5.0.
 	requestAdopt
 	requestKeepAlive
-	// Since v0.6.0.
 	requestExempt
 
 	lastRequest = requestExempt

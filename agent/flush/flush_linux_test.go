@@ -8,8 +8,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/prometheus/procfs"
 )
 
 func check(tb testing.TB, err error) {
@@ -43,19 +41,4 @@ func TestRemovedAndSpecialFilesDoNotFailAFlush(t *testing.T) {
 	check(t, err)
 	t.Cleanup(func() { _ = socket.Close() })
 	check(t, Paths(root, []string{"file", "file/below", "removed/file", "link", "fifo", "socket", "."}))
-}
-
-func TestOnlyWritableVolumesAreFlushed(t *testing.T) {
-	mounts := []*procfs.MountInfo{
-		{MountPoint: "/", FSType: "overlay"},
-		{MountPoint: "/dev/shm", FSType: "tmpfs"},
-		{MountPoint: "/etc/hosts", FSType: "ext4"},
-		{MountPoint: "/proc/meminfo", FSType: "fuse.lxcfs"},
-		{MountPoint: "/config", FSType: "ext4", Options: map[string]string{"ro": ""}},
-		{MountPoint: `/my\040data`, FSType: "ext4"},
-		{MountPoint: "/shared", FSType: "nfs4"},
-	}
-	if got, want := writable(mounts), []string{"/my data", "/shared"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
 }

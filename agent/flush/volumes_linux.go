@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/prometheus/procfs"
@@ -16,12 +14,6 @@ import (
 // writebackTime is a generous limit for the time after which the kernel has flushed a file by itself. The default is about 30 seconds.
 const writebackTime = 5 * time.Minute
 
-// volatile lists the types of file systems that have no disk.
-var volatile = []string{"cgroup", "cgroup2", "devpts", "devtmpfs", "hugetlbfs", "mqueue", "nsfs", "proc", "ramfs", "sysfs", "tmpfs"}
-
-// kubeletFiles lists the files that the kubelet mounts into each container.
-var kubeletFiles = []string{"/dev/termination-log", "/etc/hostname", "/etc/hosts", "/etc/resolv.conf"}
-
 // Volumes flushes what a command that began at the given time has written to the container's volumes. It includes slightly older changes,
 // because the command may have relied on the files of a failed attempt.
 func Volumes(began time.Time) error {
@@ -29,24 +21,11 @@ func Volumes(began time.Time) error {
 	if err != nil {
 		return fmt.Errorf("cannot list the mounts: %w", err)
 	}
-	for _, point := range writable(mounts) {
+	for _, point := range mountpoint.Writable(mounts) {
 		// Skip a mount that is hidden by another one, or that the container's user cannot open.
 		if err := Tree(point, began.Add(-writebackTime)); err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission) {
 			return fmt.Errorf("cannot write the files in %s to their disk: %w", point, err)
 		}
 	}
 	return nil
-}
-
-// writable returns the mount points of the volumes that a container can write to.
-func writable(mounts []*procfs.MountInfo) (points []string) {
-	for _, m := range mounts {
-		point := mountpoint.Decode(m.MountPoint)
-		_, readOnly := m.Options["ro"]
-		ofKernel := strings.HasPrefix(point, "/proc/") || strings.HasPrefix(point, "/sys/")
-		if point != "/" && !readOnly && !ofKernel && !slices.Contains(volatile, m.FSType) && !slices.Contains(kubeletFiles, point) {
-			points = append(points, point)
-		}
-	}
-	return points
 }

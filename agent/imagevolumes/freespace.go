@@ -4,34 +4,25 @@ package imagevolumes
 
 import (
 	"fmt"
-	"syscall"
+
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
-const (
-	mebi = 1 << 20
-	gibi = 1 << 30
-)
+const mebi = 1 << 20
 
-// checkFreeSpace returns an error if the volume has less free space than the given number of bytes. The error suggests a sufficient size.
-func (j Job) checkFreeSpace(path string, need int64) error {
-	var fs syscall.Statfs_t
-	if need == 0 || syscall.Statfs(j.Volume, &fs) != nil {
-		return nil //nolint:nilerr // If Statfs fails, skip the check: the copy still fails if the volume is full.
+// checkFreeSpace returns an error if the volume's file system has less free space than a plan needs.
+func (j Job) checkFreeSpace(path string, p *plan) error {
+	disk, err := diskspace.Measure(j.Volume)
+	free := disk.FreeBytes + disk.ReservedBytes
+	if err != nil || p.bytes <= free {
+		return nil //nolint:nilerr // Without a measurement, the copy still fails if the volume is full.
 	}
-	total, free := int64(fs.Blocks)*fs.Bsize, int64(fs.Bavail)*fs.Bsize //nolint:gosec // No disk has 2^63 bytes.
-	used := total - free
-	if j.Size > 0 && total > 2*j.Size {
-		// The volume is a directory on a larger disk, so the disk's statistics do not reflect the volume's usage. Assume that the volume is
-		// empty.
-		used, free = 0, min(free, j.Size)
+	remedy := "delete files, or raise spec.runtime.home.size"
+	// Name a size only if the file system is too small. A large one may be a disk that other volumes share.
+	if files := int64(len(p.copy)); disk.Bytes < diskspace.SizeFor(p.bytes, files) {
+		remedy = diskspace.Enlarge("", false, diskspace.SizeFor(disk.UsedBytes()+p.bytes, disk.UsedInodes()+files))
 	}
-	if need <= free {
-		return nil
-	}
-	// Add 10% for file system overhead and the user's first files.
-	enough := max((used+need)*11/10, j.Size)/gibi + 1
-	return fmt.Errorf("the image's files in %s need %s, and the home's volume has %s free: set spec.runtime.home.size to %dGi",
-		path, formatMebibytes(need), formatMebibytes(free), enough)
+	return fmt.Errorf("the image's files in %s need %s, and the home's volume has %s free: %s", path, formatMebibytes(p.bytes), formatMebibytes(free), remedy)
 }
 
 func formatMebibytes(bytes int64) string { return fmt.Sprintf("%dMi", (bytes+mebi-1)/mebi) }

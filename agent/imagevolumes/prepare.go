@@ -17,9 +17,8 @@ import (
 
 // A Job is the input of [Prepare].
 type Job struct {
-	// Volume is the mount path of the whole volume. Size is its size in bytes, from spec.runtime.home.size.
+	// Volume is the mount path of the whole volume.
 	Volume string
-	Size   int64
 	// Image is the root of the image's files. It defaults to /.
 	Image string
 	// Home is spec.runtime.home.path. It defaults to [DefaultHome].
@@ -223,7 +222,7 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 	if err != nil {
 		return nil, r.explain(path, err)
 	}
-	if err := r.checkFreeSpace(path, p.bytes); err != nil {
+	if err := r.checkFreeSpace(path, p); err != nil {
 		return nil, err
 	}
 	if len(p.unreadable) > 0 {

@@ -74,7 +74,7 @@ func wantFiles(t *testing.T, root string, want files) {
 }
 
 func newJob(t *testing.T, home string, declared ...string) *Job {
-	return &Job{Volume: t.TempDir(), Size: gibi, Home: home, Declared: declared, Log: io.Discard}
+	return &Job{Volume: t.TempDir(), Home: home, Declared: declared, Log: io.Discard}
 }
 
 // start prepares the volume for a new image.
@@ -179,20 +179,26 @@ func TestAVolumeThatThePodDoesNotMountStopsTheStart(t *testing.T) {
 	wantFiles(t, j.Volume, files{})
 }
 
+func mountSmallVolume(t *testing.T) string {
+	t.Helper()
+	return needs.Disk(t, "ext4", "8M")
+}
+
 func TestOversizedImageFilesFailOnlyANewVolume(t *testing.T) {
-	big := strings.Repeat("x", 2*mebi)
+	big := strings.Repeat("x", 9*mebi)
 	for name, image := range map[string]files{"home": {"app/big": big}, "volume": {"data/big": big}} {
 		t.Run(name, func(t *testing.T) {
-			const remedy = "need 2Mi, and the home's volume has 1Mi free: set spec.runtime.home.size to 1Gi"
+			const remedy = "free: set spec.runtime.home.size to 256Mi"
 			j := newJob(t, "/app", "/data")
-			j.Size, j.Image = mebi, t.TempDir()
+			j.Volume = mountSmallVolume(t)
+			j.Image = t.TempDir()
 			image.write(t, j.Image)
 			for range 2 {
 				if _, err := Prepare(*j); err == nil || !strings.Contains(err.Error(), remedy) {
 					t.Errorf("on a new volume: %v", err)
 				}
 			}
-			j.Volume = t.TempDir()
+			j.Volume = mountSmallVolume(t)
 			files{"work": "mine"}.write(t, j.at(homeFolder))
 			if r := start(t, j, image); !strings.Contains(r.NotKept, remedy) {
 				t.Errorf("on a volume that has served: %q", r.NotKept)

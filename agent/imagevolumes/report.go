@@ -16,6 +16,8 @@ type Report struct {
 	Missing []string `json:"missingVolumes,omitempty"`
 	// NotKept is a message about files that are lost on a stop or are not mounted, with the remedy.
 	NotKept string `json:"notKept,omitempty"`
+	// Outdated is a message about directories that could not be updated, because their volume rejects writes. The next start retries.
+	Outdated string `json:"outdated,omitempty"`
 	// Agent is the directory of the volume that contains the agent. If it is empty, the next pod must provide the agent itself.
 	Agent string `json:"agent,omitempty"`
 	// Filled are the volumes for which the image has files.

@@ -13,6 +13,7 @@ import (
 	"syscall"
 
 	"github.com/steading-dev/steading/agent/flush"
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
 // RuntimeGroup is the fsGroup of the runtime's pod.
@@ -74,16 +75,20 @@ func (j Job) fillLocked(f Folders) error {
 	if err != nil {
 		return err
 	}
-	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s in the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
+	if len(p.copy) == 0 {
+		// A directory that is empty in the image stays empty, so each start gets here. That must also work on a volume that rejects writes.
+		if err := errors.Join(copyMetadata(folder, original), os.RemoveAll(note), os.RemoveAll(note+".file")); !diskspace.RejectsWrites(err) {
+			return err
+		}
+		return nil
 	}
+	_, _ = fmt.Fprintf(j.Log, "copying %d files and directories (%s) from %s in the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	if err := errors.Join(os.WriteFile(note, []byte(f.Path), 0o600), os.RemoveAll(note+".file")); err != nil {
 		return err
 	}
-	if len(p.copy) > 0 { // Without the note, a copy that a power failure has interrupted would count as complete.
-		if err := flush.Files(note, filepath.Dir(note)); err != nil {
-			return err
-		}
+	// Without the note, a copy that a power failure has interrupted would count as complete.
+	if err := flush.Files(note, filepath.Dir(note)); err != nil {
+		return err
 	}
 	if err := errors.Join(p.apply(folder, note+".file"), copyMetadata(folder, original)); err != nil {
 		return err

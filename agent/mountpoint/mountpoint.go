@@ -1,4 +1,4 @@
-// Package mountpoint decodes the paths in /proc/self/mountinfo.
+// Package mountpoint interprets the mounts in /proc/self/mountinfo.
 package mountpoint
 
 import "strings"

@@ -49,6 +49,8 @@ type Check func(context.Context) error
 // A Probe runs a check on its own schedule, independent of the kubelet's period.
 type Probe struct {
 	Check Check
+	// Pending, if set, reports whether the container's command has yet to start. The pause between attempts grows only after that.
+	Pending func() bool
 	// Timeout limits one run of the check. Default: ten seconds.
 	Timeout time.Duration
 	// Marker is the path of a file in this container. The file exists once the check has passed, and its modification time is the time of
@@ -81,7 +83,20 @@ func (p Probe) first(ctx context.Context) error {
 		if err == nil || !p.Now().Before(end) {
 			return err
 		}
+		if p.Pending != nil && p.Pending() {
+			pause = minPause
+		}
 		p.Sleep(pause)
+	}
+}
+
+// startTimeout limits [Probe.AwaitStart]. It is half of the timeout of a startup probe.
+const startTimeout = 5 * time.Second
+
+// AwaitStart waits for a few seconds while the command is pending, so that a startup probe passes without waiting for the kubelet's period.
+func (p Probe) AwaitStart() {
+	for end := p.Now().Add(startTimeout); p.Pending() && p.Now().Before(end); {
+		p.Sleep(minPause)
 	}
 }
 

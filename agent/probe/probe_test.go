@@ -40,6 +40,29 @@ func TestACheckRunsOftenUntilItPassesAndSeldomAfterwards(t *testing.T) {
 	}
 }
 
+func TestAProbePassesAsSoonAsADelayedCommandStarts(t *testing.T) {
+	for _, delay := range []time.Duration{4300 * time.Millisecond, 8600 * time.Millisecond} {
+		var elapsed time.Duration
+		p := Probe{
+			Marker: filepath.Join(t.TempDir(), "passed"), Pending: func() bool { return elapsed < delay },
+			Now: func() time.Time { return time.Time{}.Add(elapsed) }, Sleep: func(d time.Duration) { elapsed += d },
+			Check: func(context.Context) error {
+				if elapsed < delay {
+					return errors.New("the command has not started")
+				}
+				return nil
+			},
+		}
+		if err := p.Answer(t.Context()); err != nil || elapsed > delay+minPause {
+			t.Errorf("the readiness probe returned %v after %s, for a start after %s", err, elapsed, delay)
+		}
+		elapsed = 0
+		if p.AwaitStart(); (elapsed - min(delay, startTimeout)).Abs() > minPause {
+			t.Errorf("the startup probe waited %s, for a start after %s", elapsed, delay)
+		}
+	}
+}
+
 func TestACheckGetsItsTimeoutAndReportsExceedingIt(t *testing.T) {
 	now := time.Now()
 	p := Probe{Marker: filepath.Join(t.TempDir(), "passed"), Now: func() time.Time { return now }, Sleep: func(time.Duration) { now = now.Add(Period) }}

@@ -15,26 +15,34 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Init runs a command as the container's main process, and returns its exit code. It forwards signals and reaps orphans. When the command
+// An Exit is the result of a container's command.
+type Exit struct {
+	Code int
+	// Advice is set if the command may have failed because it was not the container's first process.
+	Advice string
+}
+
+// Init runs a command as the container's main process, and returns its result. It forwards signals and reaps orphans. When the command
 // exits, the remaining processes get SIGTERM and up to timeout to exit. The caller must be PID 1.
-func Init(ctx context.Context, command []string, timeout time.Duration, stdout, stderr *os.File) (int, error) {
+func Init(ctx context.Context, command []string, timeout time.Duration, stdout, stderr *os.File) (Exit, error) {
 	if os.Getpid() != 1 {
-		return 0, errors.New("'agent init' must be the container's first process (PID 1)")
+		return Exit{}, errors.New("'agent init' must be the container's first process (PID 1)")
 	}
 	signals, ended := make(chan os.Signal, 32), make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGCHLD)
 	signal.Notify(signals, forwardedSignals()...)
 	main, err := start(command, stdout, stderr)
 	if err != nil {
-		return 0, err
+		return Exit{}, err
 	}
 	for {
 		select {
 		case s := <-signals:
 			_ = main.Signal(s) // If it has exited, the SIGCHLD case handles that.
 		case <-ended:
+			last := programOf(main.Pid) // Reaping removes the process from /proc.
 			if code, over := reap(main.Pid); over {
-				return code, stopRest(ctx, timeout)
+				return Exit{Code: code, Advice: last.advice(code, stdout)}, stopRest(ctx, timeout)
 			}
 		}
 	}
@@ -59,7 +67,7 @@ func start(command []string, stdout, stderr *os.File) (*os.Process, error) {
 		return nil, fmt.Errorf("cannot run the command: %w. Set the claim's command to an executable that exists in the image", err)
 	}
 	_, noTerminal := unix.IoctlGetInt(0, unix.TIOCGPGRP)
-	main, err := os.StartProcess(program, command, &os.ProcAttr{
+	main, err := os.StartProcess(program, command, &os.ProcAttr{ //nolint:gosec,nolintlint // The container's own command.
 		Files: []*os.File{os.Stdin, stdout, stderr},
 		Sys:   &syscall.SysProcAttr{Setpgid: true, Foreground: noTerminal == nil},
 	})

@@ -14,9 +14,6 @@ import (
 // tick is the interval at which exiting processes are polled.
 const tick = 20 * time.Millisecond
 
-// wrappers are init processes that only forward signals to their child.
-var wrappers = []string{"tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
-
 // Stop sends SIGTERM to the container's processes, and returns when they have exited or after the timeout. It runs before the container
 // runtime sends the image's stop signal to the main process, whose exit kills all other processes without warning.
 //

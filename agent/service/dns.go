@@ -96,6 +96,9 @@ func (d DNS) resolve(ctx context.Context, w Wait) string {
 	return ""
 }
 
+// WaitingMessage begins the line that is logged for each service that has to be awaited.
+const WaitingMessage = "waiting for service"
+
 // Await returns once the condition of each Wait has been met.
 func (d DNS) Await(ctx context.Context, all []Wait, log io.Writer) error {
 	for _, w := range all {
@@ -105,7 +108,7 @@ func (d DNS) Await(ctx context.Context, all []Wait, log io.Writer) error {
 			return address != ""
 		}
 		if !resolves() {
-			_, _ = fmt.Fprintln(log, "waiting for service", w.Host)
+			_, _ = fmt.Fprintln(log, WaitingMessage, w.Host)
 			if err := until(ctx, resolves); err != nil {
 				return err
 			}

@@ -12,6 +12,7 @@ import (
 	"path"
 	"time"
 
+	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/imagevolumes"
 )
 
@@ -93,6 +94,8 @@ type Plan struct {
 	Fill []imagevolumes.Folders `json:"fill,omitempty"`
 	// Follow lists the directories that receive the image's files in addition to their own.
 	Follow []imagevolumes.Folders `json:"follow,omitempty"`
+	// Deliver lists the writable bind mounts that receive the project's files from this container.
+	Deliver []filesync.Delivery `json:"deliver,omitempty"`
 	// Clone makes the plan wait until the repository is checked out. It is the value of Cloned in the plan that does the checkout.
 	Clone string `json:"clone,omitempty"`
 	// Wait lists the services that must start first.
@@ -109,7 +112,7 @@ type Sent struct {
 	SubPath string `json:"subPath,omitempty"`
 }
 
-// A Start is the part of a [Plan] that remains if an earlier pod has already run the plan. It runs just before the container's command.
+// A Start is the part of a [Plan] that remains if an init container or an earlier pod has run the plan. It runs just before the container's command.
 type Start struct {
 	// Filled are the folders that must not be empty. Only a Plan can fill them.
 	Filled []string `json:"filled,omitempty"`
@@ -128,7 +131,7 @@ var ErrUnprepared = errors.New(Unprepared)
 type Wait struct {
 	Host    string `json:"host"`
 	Healthy string `json:"healthy,omitempty"`
-	// Current makes an agent before chart 0.8.0 compare the pods of both hostnames. Later agents always compare them.
+	// Current is ignored. It is part of the pod's template, so omitting it would restart the pod.
 	Current bool `json:"current,omitempty"`
 }
 
@@ -160,8 +163,7 @@ type OneOff struct {
 	// Entrypoint is prepended to the command. In it, $(NAME) is replaced for each variable that is listed in Expand.
 	Entrypoint []string `json:"entrypoint,omitempty"`
 	Expand     []string `json:"expand,omitempty"`
-	// Env lists additional variables, as NAME=VALUE. A NAME without a value unsets the variable. An agent before chart 0.6.0 sets it to ""
-	// instead.
+	// Env lists additional variables, as NAME=VALUE. A NAME without a value unsets the variable.
 	Env []string `json:"env,omitempty"`
 	// WorkingDir is the command's working directory. If it is empty, the container's working directory is used.
 	WorkingDir string `json:"workingDir,omitempty"`

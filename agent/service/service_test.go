@@ -205,6 +205,18 @@ func TestCompletedTaskRerunsOnlyAfterAChangeOrDataLoss(t *testing.T) {
 	}
 }
 
+func TestATaskThatWasRestartedUnderChart030DoesNotRunAgain(t *testing.T) {
+	task, runs := Task{Folder: t.TempDir(), Change: "4b3216bbd99e35a8adb5442e", Flush: noFlush, Log: io.Discard}, 0
+	check(t, os.WriteFile(filepath.Join(task.Folder, "done"), []byte("faa06538907b7e39539cb2af"), 0o600)) // That change, restarted at "noon".
+	for i, restart := range []string{"noon", "noon", "night"} {
+		task.Restart = restart
+		_, err := task.Run(func() (int, error) { runs++; return 0, nil })
+		if want := i / 2; err != nil || runs != want {
+			t.Fatalf("start %d: the task ran %d times, want %d: %v", i+1, runs, want, err)
+		}
+	}
+}
+
 func noFlush(time.Time) error { return nil }
 
 func TestATaskIsRecordedOnlyAfterItsFilesAreFlushed(t *testing.T) {
@@ -279,8 +291,8 @@ func TestASourceIsAwaitedAndAnUnmountedVolumeReported(t *testing.T) {
 	pod := Pod{Home: t.TempDir(), Log: io.Discard, Mounts: imagevolumes.Mounts{Passing: []string{"/data", "/logs"}}}
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
-	if missing, err := (Plan{Kept: &[]string{"/data"}, Clone: "new"}).Run(over, pod); err != nil || !slices.Equal(missing, []string{"/logs"}) {
-		t.Errorf("missing %q, %v", missing, err)
+	if report, err := (Plan{Kept: &[]string{"/data"}, Clone: "new"}).Run(over, pod); err != nil || !slices.Equal(report.Missing, []string{"/logs"}) {
+		t.Errorf("missing %q, %v", report.Missing, err)
 	}
 	for cloned, waits := range map[string]bool{"old": true, "new": false} {
 		_, err := Plan{Cloned: cloned}.Run(over, pod)

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"github.com/moby/sys/atomicwriter"
 
 	"github.com/steading-dev/steading/agent/flush"
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
 // ChangeKey is the key of a service's Secret that holds the value of [ChangeVariable].
@@ -78,7 +80,10 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 		}
 		return 0, nil
 	}
-	if err := t.write(change, record); err != nil {
+	switch err := t.write(change, record); {
+	case diskspace.RejectsWrites(err): // A failure would repeat the command immediately, and keep its dependents from starting.
+		_, _ = fmt.Fprintln(t.Log, "the command has completed, but runs again at the next start, because the home volume is full or read-only")
+	case err != nil:
 		return 0, fmt.Errorf("the command has completed, but its completion cannot be recorded on the home volume: %w", err)
 	}
 	return 0, nil
@@ -92,9 +97,18 @@ func (t Task) hasCompleted() bool {
 
 func (t Task) isDue(change string, record taskRecord, recorded bool) bool {
 	done, _ := os.ReadFile(filepath.Join(t.Folder, "done")) // The file is missing before the first run.
+	if !recorded && string(done) == withRestart(change, t.Restart) {
+		return t.Data == Unkept
+	}
 	newData := recorded && slices.ContainsFunc(strings.Fields(t.Data), func(volume string) bool { return !slices.Contains(record.Data, volume) })
 	// Ignore an empty t.Restart: a cloned environment has a copy of the record, but no restart value.
 	return string(done) != change || t.Data == Unkept || newData || t.Restart != "" && t.Restart != record.Restart
+}
+
+// withRestart returns what the agent of chart 0.3.0 stored in the file "done" after a restart.
+func withRestart(change, restart string) string {
+	text, _ := json.Marshal([]string{change, restart}) //nolint:errchkjson // Strings always encode.
+	return fmt.Sprintf("%.12x", sha256.Sum256(text))
 }
 
 func (t Task) read() (record taskRecord, found bool) {

@@ -14,7 +14,7 @@ import (
 // An Author is the caller's git identity. Either field may be empty.
 type Author struct{ Name, Email string }
 
-// Args returns the arguments to append to [AgentCommand] or [SSHCommand]. The agents of runtime charts before 0.4.0 reject them.
+// Args returns the arguments to append to [AgentCommand] or [SSHCommand].
 func (a Author) Args() (args []string) {
 	if a.Name != "" {
 		args = append(args, "user.name="+a.Name)

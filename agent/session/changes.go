@@ -15,7 +15,8 @@ import (
 // maxChangeResult limits the size of a changeResult in bytes, because the container's user can forge it.
 const maxChangeResult = 32 << 10
 
-// ErrNoChanges means that the agent is from a runtime chart before 0.8.0, and cannot apply a [filechange.Change].
+// ErrNoChanges means that the agent cannot apply a [filechange.Change]. A container on a machine keeps the agent that it was created with,
+// which may be older than v0.8.0.
 var ErrNoChanges = errors.New("the environment's agent cannot change files")
 
 // A changeResult is the response on a changeChannel.

@@ -202,3 +202,17 @@ func exitCode(requests <-chan *ssh.Request) (int, error) {
 	}
 	return code, err
 }
+
+// OpenSubsystem starts a subsystem of an SSH server in a new channel.
+func OpenSubsystem(conn ssh.Conn, name string) (ssh.Channel, error) {
+	channel, requests, err := conn.OpenChannel("session", nil)
+	if err != nil {
+		return nil, err
+	}
+	go ssh.DiscardRequests(requests)
+	accepted, err := channel.SendRequest("subsystem", true, ssh.Marshal(struct{ Name string }{name}))
+	if !accepted {
+		return nil, errors.Join(fmt.Errorf("the server has refused the subsystem %s", name), err, channel.Close())
+	}
+	return channel, nil
+}

@@ -5,13 +5,16 @@ package session
 import (
 	"context"
 	"fmt"
+	"io"
 	"strings"
 
 	"github.com/pkg/sftp"
 	"golang.org/x/crypto/ssh"
+
+	"github.com/steading-dev/steading/agent/filestream"
 )
 
-// session serves a standard SSH session channel. It applies setup requests until a request starts a shell, a command or SFTP.
+// session serves a standard SSH session channel. It applies setup requests until a request starts a shell, a command or a subsystem.
 func (s *server) session(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
 	l := launch{env: s.account.variables(), dir: s.account.home, input: true, overSSH: true}
 	for r := range requests {
@@ -21,10 +24,14 @@ func (s *server) session(stopping context.Context, channel ssh.Channel, requests
 			_ = r.Reply(true, nil) // Always accept: runLine reports a failure as a shell would.
 			s.runLine(stopping, l, text.Text, channel, requests)
 			return
-		case r.Type == "subsystem" && text.Text == "sftp":
+		case r.Type == "subsystem" && subsystem(text.Text) != nil:
 			_ = r.Reply(true, nil) // The first read fails if the caller is gone.
 			go ssh.DiscardRequests(requests)
-			serveFiles(channel)
+			if err := subsystem(text.Text)(channel); err != nil {
+				report(channel, 1, err)
+			} else {
+				finish(channel, 0)
+			}
 			return
 		default:
 			_ = r.Reply(s.setUp(&l, r), nil) // The loop ends if the caller is gone.
@@ -86,18 +93,22 @@ func (s *server) runLine(stopping context.Context, l launch, line string, channe
 	c.relay(stopping, channel, requests)
 }
 
-// serveFiles serves SFTP. Relative paths resolve against the process's working directory. The working directory option of pkg/sftp is not
+// subsystem returns the server of a subsystem, or nil.
+func subsystem(name string) func(io.ReadWriteCloser) error {
+	if name == "sftp" {
+		return serveSFTP
+	}
+	return filestream.Servers[name]
+}
+
+// serveSFTP serves SFTP. Relative paths resolve against the process's working directory. The working directory option of pkg/sftp is not
 // used, because it would also rewrite symlink targets.
-func serveFiles(channel ssh.Channel) {
-	files, err := sftp.NewServer(channel, sftp.WithMaxTxPacket(chunk-1<<10))
-	if err == nil {
-		err = files.Serve()
-	}
+func serveSFTP(client io.ReadWriteCloser) error {
+	files, err := sftp.NewServer(client, sftp.WithMaxTxPacket(chunk-1<<10))
 	if err != nil {
-		report(channel, 1, err)
-		return
+		return err
 	}
-	finish(channel, 0)
+	return files.Serve()
 }
 
 func report(channel ssh.Channel, code uint32, err error) {

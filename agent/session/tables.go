@@ -13,17 +13,12 @@ import (
 	"github.com/steading-dev/steading/agent/background"
 )
 
-// ErrNoTables means that the agent is from a runtime chart before 0.7.0, and cannot keep commands. [BoundTable] works with such an agent.
-var ErrNoTables = errors.New("the environment's agent cannot keep commands")
-
 // CallTable sends a request to the table of an owner's commands in the container. The commands outlive the connection.
 func CallTable(ctx context.Context, conn ssh.Conn, owner string, q background.Request) (background.Result, error) {
 	start := q.Operation == background.Run
 	channel, err := openChannel(ctx, conn, tableChannel, ssh.Marshal(tableRequest{Owner: owner, Start: start}))
 	refused, wasRefused := errors.AsType[*ssh.OpenChannelError](err)
 	switch {
-	case wasRefused && refused.Reason == ssh.UnknownChannelType:
-		return background.Result{}, ErrNoTables
 	case wasRefused && !start: // No daemon is running, so the owner has no commands.
 		return new(background.Table).Do(ctx, q)
 	case wasRefused:

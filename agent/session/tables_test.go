@@ -5,7 +5,6 @@ package session
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -69,20 +68,9 @@ func TestAHangUpReachesTheCommandsAndStopsTheDaemon(t *testing.T) {
 	eventually(t, "the daemon has exited", func() bool { return name(daemon) == "" })
 }
 
-// earlierAgent is a connection to an agent that does not support tableChannel.
-type earlierAgent struct{ ssh.Conn }
-
-func (c earlierAgent) OpenChannel(name string, data []byte) (ssh.Channel, <-chan *ssh.Request, error) {
-	return c.Conn.OpenChannel(strings.Replace(name, tableChannel, "unknown", 1), data)
-}
-
-func TestAnEarlierAgentRunsCommandsOnTheConnection(t *testing.T) {
-	a, client := startSSHD(t, heartbeat)
-	conn := earlierAgent{client}
+func TestABoundTableRunsCommandsOnTheConnection(t *testing.T) {
+	a, conn := startSSHD(t, heartbeat)
 	run := background.Request{Operation: background.Run, ID: "a", Script: background.Script{Text: "cat; echo $$ >pid; exec sleep 600", Folder: a.dir, Input: "in"}}
-	if _, err := CallTable(t.Context(), conn, rand.Text(), run); !errors.Is(err, ErrNoTables) {
-		t.Fatalf("got %v", err)
-	}
 	table := BoundTable(t.Context(), conn)
 	started, err := table.Do(t.Context(), run)
 	must(t, err)

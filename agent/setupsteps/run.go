@@ -17,6 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/flush"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/internal/diskspace"
 )
 
 // recordFolder is the directory that records the completed steps. It is in the home, so that a backup or a cloned environment includes it
@@ -70,7 +71,10 @@ func (p Plan) runIn(ctx context.Context, c container, log *os.File) error {
 		if !recorded || s.KeptFor != "" && c.repeats(s, began, log) {
 			continue
 		}
-		if err := c.recordStep(record, text, began); err != nil {
+		switch err := c.recordStep(record, text, began); {
+		case diskspace.RejectsWrites(err):
+			_, _ = fmt.Fprintf(log, "steading: set-up step %s runs again at the next start, because the home volume is full or read-only\n", s.Name)
+		case err != nil:
 			return fmt.Errorf("cannot record that set-up step %s is done: %w", s.Name, err)
 		}
 	}

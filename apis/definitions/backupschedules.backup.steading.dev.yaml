@@ -109,6 +109,8 @@ schema:
       properties:
         atProvider:
           properties:
+            defaultsSince:
+              type: string
             endedScratch:
               type: string
             lastSuccess:

@@ -158,6 +158,8 @@ schema:
               type: boolean
             reachable:
               type: boolean
+            rejectedCredential:
+              type: string
             unclaimed:
               properties:
                 namespaces:

@@ -492,6 +492,8 @@ schema:
                       maxLength: 255
                       minLength: 1
                       type: string
+                    public:
+                      type: boolean
                     pullSecretRef:
                       properties:
                         name:
@@ -560,6 +562,8 @@ schema:
                     type: array
                 type: object
               type: array
+            backupStorage:
+              type: boolean
             classes:
               items:
                 properties:

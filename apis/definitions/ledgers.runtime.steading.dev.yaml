@@ -219,6 +219,8 @@ schema:
                 type: string
               planFor:
                 type: string
+              planMove:
+                type: boolean
               retainedVolumes:
                 items:
                   type: integer

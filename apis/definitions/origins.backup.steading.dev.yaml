@@ -93,6 +93,13 @@ schema:
       type: object
     status:
       properties:
+        access:
+          enum:
+          - Owners
+          - Team
+          - SignedIn
+          - Public
+          type: string
         atProvider:
           properties:
             attempts:
@@ -137,6 +144,8 @@ schema:
                   name:
                     type: string
                   reason:
+                    type: string
+                  receiver:
                     type: string
                 type: object
               type: array
@@ -183,6 +192,8 @@ schema:
                     type: string
                   dataSize:
                     type: integer
+                  diskBytes:
+                    type: integer
                   emptied:
                     type: boolean
                   errors:
@@ -196,6 +207,8 @@ schema:
                       size:
                         type: integer
                     type: object
+                  inodes:
+                    type: integer
                   kind:
                     type: string
                   name:
@@ -305,6 +318,26 @@ schema:
               type: array
             frozenMilliseconds:
               type: integer
+            hold:
+              properties:
+                losses:
+                  items:
+                    properties:
+                      name:
+                        type: string
+                      reason:
+                        type: string
+                      reported:
+                        type: boolean
+                    type: object
+                  type: array
+                until:
+                  type: string
+              type: object
+            inheritedUntil:
+              additionalProperties:
+                type: string
+              type: object
             lineage:
               items:
                 type: string
@@ -314,6 +347,8 @@ schema:
             message:
               type: string
             missingSince:
+              type: string
+            moveEndedAt:
               type: string
             name:
               type: string
@@ -328,6 +363,8 @@ schema:
                     type: string
                   reason:
                     type: string
+                  receiver:
+                    type: string
                 type: object
               type: array
             notes:
@@ -336,15 +373,30 @@ schema:
               type: array
             notice:
               properties:
+                overdue:
+                  type: boolean
                 until:
                   type: string
                 withdrawn:
                   type: string
               type: object
+            objects:
+              items:
+                properties:
+                  keys:
+                    items:
+                      type: string
+                    type: array
+                  name:
+                    type: string
+                type: object
+              type: array
             obsolescence:
               properties:
                 compositeUID:
                   type: string
+                defaultsApply:
+                  type: boolean
                 minPeriod:
                   maxLength: 32
                   type: string
@@ -403,6 +455,8 @@ schema:
                     type: string
                   dataSize:
                     type: integer
+                  diskBytes:
+                    type: integer
                   emptied:
                     type: boolean
                   errors:
@@ -416,6 +470,8 @@ schema:
                       size:
                         type: integer
                     type: object
+                  inodes:
+                    type: integer
                   kind:
                     type: string
                   name:

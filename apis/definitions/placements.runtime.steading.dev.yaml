@@ -16,6 +16,8 @@ schema:
                 namespace:
                   type: string
               type: object
+            fromBackup:
+              type: boolean
             identity:
               properties:
                 environment:
@@ -61,6 +63,8 @@ schema:
                   type: string
                 planFor:
                   type: string
+                planMove:
+                  type: boolean
                 retainedVolumes:
                   items:
                     type: integer
@@ -139,6 +143,8 @@ schema:
                       type: boolean
                   type: object
               type: object
+            startEmpty:
+              type: string
           type: object
         managementPolicies:
           items:
@@ -446,6 +452,15 @@ schema:
               type: object
             mcpURL:
               type: string
+            outage:
+              properties:
+                message:
+                  type: string
+                reason:
+                  type: string
+                since:
+                  type: string
+              type: object
             placedAt:
               type: string
             plan:
@@ -514,6 +529,12 @@ schema:
                   enum:
                   - Runtime
                   - AllPods
+                  type: string
+                defaultBackupsSkipped:
+                  enum:
+                  - Preview
+                  - Agent
+                  - StoreUnreachable
                   type: string
                 expose:
                   properties:
@@ -755,6 +776,8 @@ schema:
                       maxLength: 255
                       minLength: 1
                       type: string
+                    public:
+                      type: boolean
                     pullSecretRef:
                       properties:
                         name:

@@ -172,6 +172,8 @@ schema:
                   maxLength: 255
                   minLength: 1
                   type: string
+                public:
+                  type: boolean
                 pullSecretRef:
                   properties:
                     name:
@@ -781,6 +783,13 @@ schema:
               type: object
             lastWorking:
               type: string
+            lostKeys:
+              properties:
+                at:
+                  type: string
+                message:
+                  type: string
+              type: object
             message:
               type: string
             paused:
@@ -845,6 +854,8 @@ schema:
               type: object
             reason:
               type: string
+            recordKey:
+              type: string
             repositories:
               items:
                 type: string
@@ -896,6 +907,13 @@ schema:
                     type: object
                   type: array
               type: object
+            upgradeBackup:
+              properties:
+                export:
+                  type: string
+                request:
+                  type: string
+              type: object
             volumes:
               properties:
                 claims:
@@ -907,6 +925,12 @@ schema:
                         - Gone
                         - Replaced
                         type: string
+                      fault:
+                        properties:
+                          capacity: {}
+                          reason:
+                            type: string
+                        type: object
                       name:
                         type: string
                       notGrown:
@@ -963,6 +987,8 @@ schema:
                     reason:
                       type: string
                   type: object
+                saveFailure:
+                  type: string
                 services:
                   items:
                     properties:

@@ -170,6 +170,13 @@ schema:
                   type: string
                 limit:
                   type: string
+                scope:
+                  properties:
+                    stoppable:
+                      items:
+                        type: string
+                      type: array
+                  type: object
                 spare:
                   items:
                     type: string
@@ -250,6 +257,24 @@ schema:
               type: boolean
             restoredFrom:
               type: string
+            retained:
+              items:
+                properties:
+                  accessModes:
+                    items:
+                      type: string
+                    type: array
+                  component:
+                    type: string
+                  name:
+                    type: string
+                  size: {}
+                  unused:
+                    type: boolean
+                  volume:
+                    type: string
+                type: object
+              type: array
             step:
               properties:
                 id:
@@ -325,6 +350,8 @@ schema:
                     type: object
                   type: array
               type: object
+            closed:
+              type: boolean
             ended:
               properties:
                 at:
@@ -348,6 +375,8 @@ schema:
                   type: string
                 service:
                   type: string
+                spared:
+                  type: boolean
               type: object
             hooks:
               items:
@@ -406,6 +435,8 @@ schema:
                         type: string
                       service:
                         type: string
+                      workload:
+                        type: string
                     type: object
                   type: array
                 notIncluded:
@@ -418,6 +449,8 @@ schema:
                       name:
                         type: string
                       reason:
+                        type: string
+                      receiver:
                         type: string
                     type: object
                   type: array
@@ -435,6 +468,8 @@ schema:
                 stores:
                   items:
                     properties:
+                      boundToNamespace:
+                        type: boolean
                       broken:
                         type: string
                       capacity:
@@ -511,7 +546,25 @@ schema:
                         items:
                           type: string
                         type: array
+                      retained:
+                        properties:
+                          accessModes:
+                            items:
+                              type: string
+                            type: array
+                          component:
+                            type: string
+                          name:
+                            type: string
+                          size: {}
+                          unused:
+                            type: boolean
+                          volume:
+                            type: string
+                        type: object
                       shared:
+                        type: boolean
+                      singlePod:
                         type: boolean
                       users:
                         items:
@@ -554,6 +607,25 @@ schema:
                   type: object
                 url:
                   type: string
+                workloads:
+                  items:
+                    properties:
+                      component:
+                        type: string
+                      needs:
+                        items:
+                          type: string
+                        type: array
+                      ref:
+                        type: string
+                      role:
+                        enum:
+                        - Server
+                        - InMemory
+                        - Restartable
+                        type: string
+                    type: object
+                  type: array
               type: object
             overwrites:
               properties:
@@ -618,6 +690,8 @@ schema:
                     type: string
                   service:
                     type: string
+                  spared:
+                    type: boolean
                 type: object
               type: array
             step:

@@ -131,6 +131,26 @@ schema:
                 type: array
               frozenMilliseconds:
                 type: integer
+              hold:
+                properties:
+                  losses:
+                    items:
+                      properties:
+                        name:
+                          type: string
+                        reason:
+                          type: string
+                        reported:
+                          type: boolean
+                      type: object
+                    type: array
+                  until:
+                    type: string
+                type: object
+              inheritedUntil:
+                additionalProperties:
+                  type: string
+                type: object
               lineage:
                 items:
                   type: string
@@ -140,6 +160,8 @@ schema:
               message:
                 type: string
               missingSince:
+                type: string
+              moveEndedAt:
                 type: string
               name:
                 type: string
@@ -154,6 +176,8 @@ schema:
                       type: string
                     reason:
                       type: string
+                    receiver:
+                      type: string
                   type: object
                 type: array
               notes:
@@ -162,15 +186,30 @@ schema:
                 type: array
               notice:
                 properties:
+                  overdue:
+                    type: boolean
                   until:
                     type: string
                   withdrawn:
                     type: string
                 type: object
+              objects:
+                items:
+                  properties:
+                    keys:
+                      items:
+                        type: string
+                      type: array
+                    name:
+                      type: string
+                  type: object
+                type: array
               obsolescence:
                 properties:
                   compositeUID:
                     type: string
+                  defaultsApply:
+                    type: boolean
                   minPeriod:
                     maxLength: 32
                     type: string
@@ -229,6 +268,8 @@ schema:
                       type: string
                     dataSize:
                       type: integer
+                    diskBytes:
+                      type: integer
                     emptied:
                       type: boolean
                     errors:
@@ -242,6 +283,8 @@ schema:
                         size:
                           type: integer
                       type: object
+                    inodes:
+                      type: integer
                     kind:
                       type: string
                     name:

@@ -157,6 +157,8 @@ schema:
                       type: string
                     reason:
                       type: string
+                    receiver:
+                      type: string
                   type: object
                 type: array
               notes:
@@ -204,6 +206,8 @@ schema:
                       type: string
                     dataSize:
                       type: integer
+                    diskBytes:
+                      type: integer
                     emptied:
                       type: boolean
                     errors:
@@ -217,6 +221,8 @@ schema:
                         size:
                           type: integer
                       type: object
+                    inodes:
+                      type: integer
                     kind:
                       type: string
                     name:
@@ -275,6 +281,8 @@ schema:
               name:
                 type: string
               reason:
+                type: string
+              receiver:
                 type: string
             type: object
           type: array
@@ -357,6 +365,26 @@ schema:
               type: array
             frozenMilliseconds:
               type: integer
+            hold:
+              properties:
+                losses:
+                  items:
+                    properties:
+                      name:
+                        type: string
+                      reason:
+                        type: string
+                      reported:
+                        type: boolean
+                    type: object
+                  type: array
+                until:
+                  type: string
+              type: object
+            inheritedUntil:
+              additionalProperties:
+                type: string
+              type: object
             lineage:
               items:
                 type: string
@@ -366,6 +394,8 @@ schema:
             message:
               type: string
             missingSince:
+              type: string
+            moveEndedAt:
               type: string
             name:
               type: string
@@ -380,6 +410,8 @@ schema:
                     type: string
                   reason:
                     type: string
+                  receiver:
+                    type: string
                 type: object
               type: array
             notes:
@@ -388,15 +420,30 @@ schema:
               type: array
             notice:
               properties:
+                overdue:
+                  type: boolean
                 until:
                   type: string
                 withdrawn:
                   type: string
               type: object
+            objects:
+              items:
+                properties:
+                  keys:
+                    items:
+                      type: string
+                    type: array
+                  name:
+                    type: string
+                type: object
+              type: array
             obsolescence:
               properties:
                 compositeUID:
                   type: string
+                defaultsApply:
+                  type: boolean
                 minPeriod:
                   maxLength: 32
                   type: string
@@ -455,6 +502,8 @@ schema:
                     type: string
                   dataSize:
                     type: integer
+                  diskBytes:
+                    type: integer
                   emptied:
                     type: boolean
                   errors:
@@ -468,6 +517,8 @@ schema:
                       size:
                         type: integer
                     type: object
+                  inodes:
+                    type: integer
                   kind:
                     type: string
                   name:
@@ -530,6 +581,8 @@ schema:
                 type: string
               dataSize:
                 type: integer
+              diskBytes:
+                type: integer
               emptied:
                 type: boolean
               errors:
@@ -543,6 +596,8 @@ schema:
                   size:
                     type: integer
                 type: object
+              inodes:
+                type: integer
               kind:
                 type: string
               name:

@@ -118,6 +118,8 @@ schema:
       properties:
         cpus:
           type: integer
+        credential:
+          type: string
         environments:
           properties:
             free:
@@ -140,6 +142,8 @@ schema:
           - Draining
           - Deleting
           - DeletionBlocked
+          type: string
+        rejectedCredential:
           type: string
         version:
           type: string

@@ -1454,6 +1454,15 @@ schema:
           properties:
             name:
               type: string
+            outage:
+              properties:
+                message:
+                  type: string
+                reason:
+                  type: string
+                since:
+                  type: string
+              type: object
             reason:
               enum:
               - Requested
@@ -1461,6 +1470,12 @@ schema:
               - PlatformFallback
               type: string
           type: object
+        defaultBackupsSkipped:
+          enum:
+          - Preview
+          - Agent
+          - StoreUnreachable
+          type: string
         deployedVersion:
           type: string
         egress:
@@ -1591,6 +1606,13 @@ schema:
             ref:
               type: string
           type: object
+        inheritedAccess:
+          enum:
+          - Owners
+          - Team
+          - SignedIn
+          - Public
+          type: string
         keepDeleted:
           maxLength: 32
           type: string

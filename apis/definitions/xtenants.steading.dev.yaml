@@ -472,6 +472,8 @@ schema:
               maxLength: 255
               minLength: 1
               type: string
+            public:
+              type: boolean
             pullSecretRef:
               properties:
                 name:

@@ -1,6 +1,7 @@
 package names
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"path"
 	"strings"
@@ -18,6 +19,8 @@ const (
 	OrderKey = "order"
 	// ChartSecretsType is the Secret type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
 	ChartSecretsType = "steading.dev/chart-secrets" //nolint:gosec // A type, not a secret.
+	// ReferenceCopyType is the Secret type of a [ReferenceCopy].
+	ReferenceCopyType = "steading.dev/reference-copy"
 	// StepVolume is the path at which the pod of a Task's step mounts the volume that it copies.
 	StepVolume = "/volume"
 	// LabelRehearsal on the temporary Environment of a test restore names the environment whose backup is being restored.
@@ -27,7 +30,7 @@ const (
 	// AnnotationBeforeHold on a workload that a Task has paused records the original setting, as JSON: the number of replicas, or whether
 	// the workload was suspended.
 	AnnotationBeforeHold = "steading.dev/before-hold"
-	// AnnotationSizeAccepted on a TenantExport confirms that its bundle is intentionally smaller than earlier bundles.
+	// AnnotationSizeAccepted on a TenantExport confirms that its bundle intentionally has less data than earlier bundles.
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
 	// AnnotationReplaces on a PersistentVolumeClaim is the UID of the lost PersistentVolumeClaim whose data was restored into it.
 	AnnotationReplaces = "steading.dev/replaces"
@@ -38,12 +41,18 @@ const (
 	AnnotationUnfinishedRestore = "steading.dev/unfinished-restore"
 	// AnnotationSkipFinalExport on an Environment, set to true, lets it be deleted, expire or lose components without an export.
 	AnnotationSkipFinalExport = "steading.dev/skip-final-export"
-	// AnnotationProtected on an Environment, set to true, causes the API server to reject its deletion.
+	// AnnotationProtected on an Environment, set to true, causes the API server to reject its deletion. Such an environment expires only
+	// at its Tenant's maxAge.
 	AnnotationProtected = "steading.dev/protected"
+	// AnnotationStartEmpty on a new Environment names the last backup of a deleted environment with the same name. The new environment
+	// then starts without that backup's data.
+	AnnotationStartEmpty = "steading.dev/start-empty"
 	// AnnotationPurgeVolumes on an Environment lists the UIDs of kept volumes to delete, separated by commas.
 	AnnotationPurgeVolumes = "steading.dev/purge-volumes"
-	// LabelKept marks the volume claims and Secrets that are retained after their component was removed.
+	// LabelKept marks retained volume claims and Secrets. Its value is "true" if their component was removed, or [KeptUnused].
 	LabelKept = "steading.dev/kept"
+	// KeptUnused is the value of [LabelKept] on an object that the installed version of its chart no longer uses.
+	KeptUnused = "unused"
 	// LabelFinalExport on a TenantExport contains the UID and generation of the FinalExport that it serves.
 	LabelFinalExport = "steading.dev/final-export"
 	// AnnotationAcceptRestore on an Environment lets the environment start with the data that a failed restore left behind. The
@@ -65,6 +74,15 @@ const (
 // BackupSecrets names the RoleBinding in a tenant's namespace that lets provider-backup read and restore the objects that a claim
 // references.
 func BackupSecrets(environment string) string { return "steading-backup-" + environment }
+
+// ReferenceReader names the RoleBinding in a tenant's namespace that lets provider-backup watch the objects that a claim references.
+func ReferenceReader(environment string) string { return BackupSecrets(environment) + ".references" }
+
+// ReferenceCopy names the Secret in steading-system that contains a copy of a Secret or ConfigMap that an Environment references. The last
+// backup uses the copy if the object was deleted together with the Environment.
+func ReferenceCopy(tenant, environment, kind, name string) string {
+	return fmt.Sprintf("%s.copy-%.8x", Environment(tenant, environment), sha256.Sum256([]byte(kind+"/"+name)))
+}
 
 // Order names the Secret in steading-system that contains the instructions for one step of a Task. The mover, the binary that copies backup
 // data, reads them.

@@ -23,6 +23,13 @@ const AnnotationSendIgnored = "steading.dev/send-ignored"
 // ProjectVolume is the synced volume that holds the project's folder.
 const ProjectVolume = "steading-project"
 
+// MountsVolume is the volume that holds the writable bind mounts of a project that is not synced.
+const MountsVolume = "steading-mounts"
+
+// InitialFiles is the prefix of the path of a container's file that is copied into a mount of [MountsVolume], instead of being mounted.
+// The rest of the path is the copy's path in the container.
+const InitialFiles = "/." + MountsVolume
+
 // LabelComposeOf names the environment, on the Secrets that kubectl steading up has written for it.
 const LabelComposeOf = "steading.dev/compose-of"
 

@@ -63,6 +63,9 @@ const (
 	AnnotationAwakeUntil = "steading.dev/awake-until"
 	// AnnotationRestart on an Environment restarts it once for each new value.
 	AnnotationRestart = "steading.dev/restart"
+	// AnnotationDefaultAccess on an Environment repeats spec.expose.access if a command wrote that value as its default. While the two are
+	// equal, status.inheritedAccess limits the value, as if the field were not set.
+	AnnotationDefaultAccess = "steading.dev/default-access"
 	// AnnotationPullRequest on an Environment marks a preview. Its value is the URL of the pull request.
 	AnnotationPullRequest = "steading.dev/pull-request"
 	// LabelAgent on an Environment identifies the coding agent that created it through MCP.
@@ -223,6 +226,19 @@ func ContextCredential(tenant, context string) string {
 
 // ContextReader returns the name of the RoleBinding that lets provider-runtime read a Context's credential in a tenant's namespace.
 func ContextReader(context string) string { return "steading-context-" + context }
+
+// ContextAccountPrefix begins each [ContextAccount].
+const ContextAccountPrefix = "steading-context-"
+
+// ContextAccount names the ServiceAccount and the ClusterRoleBinding that context add creates on a tenant's cluster.
+func ContextAccount(tenant, context string) string {
+	return ContextAccountPrefix + Context(tenant, context)
+}
+
+// CredentialVersion identifies one version of a Secret in a Context's status.credential.
+func CredentialVersion(namespace, secret, resourceVersion string) string {
+	return "Secret " + namespace + "/" + secret + " at resource version " + resourceVersion
+}
 
 // MachineReader is the RoleBinding in a tenant's namespace by which provider-engine reads a machine's credential, and the
 // variables of the environments on it.

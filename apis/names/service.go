@@ -55,8 +55,7 @@ const (
 	AnnotationRenewal = "steading.dev/renewal"
 	// AnnotationHeld on a pod is a copy of the Environment's [AnnotationHoldOf] annotation for the pod's container.
 	AnnotationHeld = "steading.dev/held"
-	// AnnotationPreparation on a pod identifies the work that its init containers do when they are not skipped. Pods of runtime charts
-	// before 0.4.0 do not have the annotation.
+	// AnnotationPreparation on a pod identifies the work that its init containers do when they are not skipped.
 	AnnotationPreparation = "steading.dev/preparation"
 	// AnnotationImageFacts on a Deployment contains the known properties of its image, as JSON.
 	AnnotationImageFacts = "steading.dev/image-facts"

@@ -17,6 +17,14 @@ const AnnotationReport = "steading.dev/report"
 // IsQuick reports whether a pod was started without its init containers.
 func IsQuick(pod *corev1.Pod) bool { return pod.Annotations[AnnotationReport] != "" }
 
+// AnnotationWaits is set on a pod whose main container waits for its dependencies even in a full start.
+const AnnotationWaits = "steading.dev/waits"
+
+// WaitsInContainer reports whether a pod's main container may be running while its command still waits for other services.
+func WaitsInContainer(pod *corev1.Pod) bool {
+	return IsQuick(pod) || pod.Annotations[AnnotationWaits] != ""
+}
+
 // Container names and termination messages that Steading's agent produces in a pod's status. Agents of earlier releases remain in running
 // pods, so these strings must never change.
 const (

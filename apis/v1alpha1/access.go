@@ -35,7 +35,8 @@ func (a Access) AtMost(widest Access) Access {
 
 // ExposePolicy contains the operator's settings for the URLs of all environments of a tenant.
 type ExposePolicy struct {
-	// Access applies to environments that do not set spec.expose.access. Default Public.
+	// Access applies to environments that do not set spec.expose.access. Default Team, or Public for an environment on a machine, which
+	// does not support sign-in.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
@@ -57,7 +58,7 @@ type ExposePolicy struct {
 // AccessOf returns the effective access of a claim, with the default and the limit applied. The policy may be nil.
 func (p *ExposePolicy) AccessOf(x Expose) Access {
 	p = cmp.Or(p, &ExposePolicy{})
-	return cmp.Or(x.Access, p.Access, AccessPublic).AtMost(cmp.Or(p.WidestAccess, AccessPublic))
+	return cmp.Or(x.Access, p.Access, AccessTeam).AtMost(cmp.Or(p.WidestAccess, AccessPublic))
 }
 
 // Wakes reports whether a request starts a claim's environment. The policy may be nil.

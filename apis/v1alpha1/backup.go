@@ -10,9 +10,8 @@ import (
 // A BackupSource names a bundle in the platform's bucket.
 type BackupSource struct {
 	// Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
-	// backup of the environment that is complete and has no defect. A new environment that starts from another existing environment prefers
-	// the newest backup that a user requested as files, if that environment sets spec.backup.files or the Tenant sets
-	// spec.backup.keepObsolete.
+	// backup of the environment that is complete and has no defect. For a copy of another existing environment, see spec.backup.files of
+	// that environment.
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')",message="write the name of a TenantExport"
 	// +optional
@@ -55,10 +54,21 @@ type BackupSource struct {
 	Requester *Requester `json:"requester,omitempty"`
 }
 
+// The values that turn off a default of [TenantBackup].
+const (
+	// NoBackupSchedule is the value of schedule that turns off the nightly backups.
+	NoBackupSchedule = "none"
+	// NoLastBackup is the value of keepDeleted that turns off the backup before a deletion.
+	NoLastBackup Period = "none"
+	// KeepForever is the value of keepObsolete that retains obsolete backups until an operator deletes them.
+	KeepForever Period = "forever"
+)
+
 // TenantBackup specifies when a tenant's environments are backed up, and how long their bundles are retained.
 // +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one entry in recipients"
 type TenantBackup struct {
-	// Schedule as a cron expression, such as "0 3 * * *". Default: only environments that set their own spec.backup.schedule are backed up.
+	// Schedule as a cron expression. With "none", only environments that set their own spec.backup.schedule are backed up. The schedule
+	// skips previews and the environments of coding agents. Default: "0 3 * * *", which also skips clusters that cannot reach the store.
 	// +kubebuilder:validation:MaxLength=128
 	// +optional
 	Schedule string `json:"schedule,omitempty"`
@@ -76,7 +86,8 @@ type TenantBackup struct {
 	// +optional
 	MinInterval Period `json:"minInterval,omitempty"`
 	// Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
-	// weekly. Lowering the numbers deletes backups immediately.
+	// weekly. Lowering the numbers deletes backups immediately. Backups from before v0.11.0 are deleted only while spec.backup.schedule is
+	// set to a cron expression.
 	// +kubebuilder:default={daily: 7, weekly: 4}
 	// +optional
 	Keep *Retention `json:"keep,omitempty"`
@@ -97,19 +108,37 @@ type TenantBackup struct {
 	// Default false.
 	// +optional
 	RecipientsOnly bool `json:"recipientsOnly,omitempty"`
-	// KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
-	// value is how long that backup is retained, such as 30d. Default: no such backup is taken.
+	// KeepDeleted is how long the last backup is retained, which is taken before an environment is deleted, before it expires, and before
+	// one of its components is removed. With "none", no such backup is taken. Default: 30d, and none for previews, for the environments of
+	// coding agents, and on clusters that cannot reach the store.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([1-9][0-9]{0,3}[smhd]|none)$')",message="write one number up to 9999 followed by the unit s, m, h or d, such as 30d; to take no backup before a deletion, write none"
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
-	// KeepObsolete is how long a backup that no user requested is retained after its purpose has ended, such as 30d. For scheduled backups,
-	// the period starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts
-	// when they finish. Backups that were taken while the field was not set are never deleted by it, and a shorter period applies only to
-	// new backups. While the field is set, spec.backup.schedule skips previews and the environments of coding agents, and a copy of an
-	// environment that names no backup gets the newest backup that a user requested as files, even if there are newer backups. Default:
-	// these backups are retained until an operator deletes them.
+	// KeepObsolete is how long a backup that no user requested is retained after its purpose has ended. For scheduled backups, the period
+	// starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts when they
+	// finish. With "forever", they are retained until an operator deletes them. Backups that were taken without a period never get one,
+	// and a shorter period applies only to new backups. Default: 30d, and forever for backups and Secrets from before v0.11.0.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([1-9][0-9]{0,3}[smhd]|forever)$')",message="write one number up to 9999 followed by the unit s, m, h or d, such as 30d; for no limit, write forever"
 	// +optional
 	KeepObsolete Period `json:"keepObsolete,omitempty"`
 }
+
+// A BackupSkipReason is the reason why the platform's default backups skip an environment.
+// +kubebuilder:validation:Enum=Preview;Agent;StoreUnreachable
+type BackupSkipReason string
+
+// Reasons for skipping an environment.
+const (
+	SkippedPreview          BackupSkipReason = "Preview"
+	SkippedAgent            BackupSkipReason = "Agent"
+	SkippedStoreUnreachable BackupSkipReason = "StoreUnreachable"
+)
 
 // Retention is a retention policy. A bundle is retained if any of the fields selects it.
 type Retention struct {
@@ -143,14 +172,13 @@ type Retention struct {
 // EnvironmentBackup holds an environment's own settings for backups.
 type EnvironmentBackup struct {
 	// Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if the expression is invalid, or if it
-	// is more frequent than spec.backup.minInterval of the Tenant allows. It applies only if the Tenant has spec.backup. Default: the
-	// tenant's schedule.
+	// is more frequent than spec.backup.minInterval of the Tenant allows. Default: the tenant's schedule.
 	// +kubebuilder:validation:MaxLength=128
 	// +optional
 	Schedule string `json:"schedule,omitempty"`
 	// Files makes scheduled backups and the backups for clones copy the volumes of databases instead of dumping the databases, as spec.files
-	// of a TenantExport does. Other environments that start from this environment's data then prefer the newest backup that a user requested
-	// as files. Backups before an update or a deletion still contain dumps. Default false.
+	// of a TenantExport does. If the newest backup that a user requested has files, copies of this environment then get that backup
+	// instead of a newer scheduled one. Backups before an update or a deletion still contain dumps. Default false.
 	// +optional
 	Files bool `json:"files,omitempty"`
 }
@@ -184,7 +212,7 @@ type BackupStatus struct {
 	// Rehearsal is the last finished test restore.
 	// +optional
 	Rehearsal *Rehearsal `json:"rehearsal,omitempty"`
-	// Problems lists all current problems of the scheduled backups. The condition BackedUp describes the first problem.
+	// Problems lists all current problems of the scheduled backups. The condition BackedUp has the reason of the first, and describes each.
 	// +optional
 	// +listType=atomic
 	Problems *[]BackupProblem `json:"problems,omitempty"` // A pointer keeps the struct comparable.

@@ -78,6 +78,9 @@ const (
 	ReasonWindowMissed      xpv2.ConditionReason = "WindowMissed"
 	ReasonRehearsalFailed   xpv2.ConditionReason = "RehearsalFailed"
 	ReasonBundleShrunk      xpv2.ConditionReason = "BundleShrunk"
+	ReasonDataOmitted       xpv2.ConditionReason = "DataOmitted"
+	ReasonBackupHeld        xpv2.ConditionReason = "BackupHeld"
+	ReasonBackupsOverdue    xpv2.ConditionReason = "BackupsOverdue"
 	ReasonBackupInFuture    xpv2.ConditionReason = "BackupInFuture"
 	ReasonStoreNearlyFull   xpv2.ConditionReason = "StoreNearlyFull"
 	ReasonNoSchedule        xpv2.ConditionReason = "NoSchedule"
@@ -153,6 +156,7 @@ const (
 	ReasonAllContextsFull     xpv2.ConditionReason = "AllContextsFull"
 	ReasonEnvironmentLimit    xpv2.ConditionReason = "EnvironmentLimitReached"
 	ReasonPersonLimit         xpv2.ConditionReason = "PersonLimitReached"
+	ReasonLastBackupExists    xpv2.ConditionReason = "LastBackupExists"
 	ReasonNeedsCluster        xpv2.ConditionReason = "NeedsCluster"
 	ReasonDockerDenied        xpv2.ConditionReason = "DockerDenied"
 	ReasonBuildsDenied        xpv2.ConditionReason = "BuildsDenied"
@@ -242,6 +246,7 @@ const (
 	ReasonCheckFailing         xpv2.ConditionReason = "CheckFailing"
 	ReasonQuotaExceeded        xpv2.ConditionReason = "QuotaExceeded"
 	ReasonUnschedulable        xpv2.ConditionReason = "Unschedulable"
+	ReasonVolumeUnbound        xpv2.ConditionReason = "VolumeUnbound"
 	ReasonChartRefused         xpv2.ConditionReason = "ChartRefused"
 	ReasonValuesUnusable       xpv2.ConditionReason = "ValuesUnusable"
 	ReasonNotAdmitted          xpv2.ConditionReason = "NotAdmitted"
@@ -275,6 +280,25 @@ const (
 	ReasonVolumeLost     xpv2.ConditionReason = "VolumeLost"
 	ReasonResizing       xpv2.ConditionReason = "Resizing"
 	ReasonResizeFailed   xpv2.ConditionReason = "ResizeFailed"
+)
+
+// The condition of the file systems on volumes, and its reasons.
+const (
+	// ConditionVolumesHealthy is false while an environment's volume is nearly full, out of inodes or read-only. On a Tenant, it is false
+	// while a disk that volumes share is in such a state. It is absent if that never happened.
+	ConditionVolumesHealthy xpv2.ConditionType = "VolumesHealthy"
+
+	ReasonVolumeNearlyFull  xpv2.ConditionReason = "VolumeNearlyFull"
+	ReasonVolumeOutOfInodes xpv2.ConditionReason = "VolumeOutOfInodes"
+	ReasonVolumeFull        xpv2.ConditionReason = "VolumeFull"
+	ReasonVolumeReadOnly    xpv2.ConditionReason = "VolumeReadOnly"
+	ReasonSharedDiskFailing xpv2.ConditionReason = "SharedDiskFailing"
+)
+
+// Reasons for a Redis server that cannot save its keys: of Scheduled=False while it runs, and of DataKept=False after it was stopped.
+const (
+	ReasonSaveFailing xpv2.ConditionReason = "SaveFailing"
+	ReasonKeysLost    xpv2.ConditionReason = "KeysLost"
 )
 
 // ReasonRestoreUnfinished is a reason of DataKept=False and Deployed=False, and of the defect of a backup that was taken in that state.

@@ -15,7 +15,7 @@ const DefaultHomePath = "/home/steading"
 type Common struct {
 	// Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
 	// service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
-	// name, as does any runtime with a runtime chart before 0.5.0.
+	// name.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

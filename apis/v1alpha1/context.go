@@ -38,8 +38,8 @@ type Context struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="the fields 'ingress' and 'zone' need a cluster; remove them, and set machine.address to the IP address on which ports are published"
 type ContextSpec struct {
 	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
-	// operator allows them. Redirects are not followed. The URL cannot be changed while environments are on the context. Default: none; set
-	// either spec.server or spec.machine.
+	// operator allows them. Redirects are not followed. While environments are on the context, a new URL must lead to the same cluster.
+	// Default: none; set either spec.server or spec.machine.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')`,message="write the server as https://host or https://host:port, without user or query"
@@ -264,6 +264,16 @@ type ContextStatus struct {
 	// Version of the cluster's API server or the machine's engine, as last observed.
 	// +optional
 	Version string `json:"version,omitempty"`
+
+	// Credential identifies the source and the version of the credential in use. It never contains the credential itself. Absent for a
+	// machine.
+	// +optional
+	Credential string `json:"credential,omitempty"`
+
+	// RejectedCredential identifies the spec's credential in the same way, if it was tried with spec.server and spec.caBundle and cannot
+	// replace the last working settings. The message gives the cause.
+	// +optional
+	RejectedCredential string `json:"rejectedCredential,omitempty"`
 
 	// CPUs is the number of CPUs of the machine. Absent for a cluster.
 	// +optional

@@ -17,6 +17,7 @@ import (
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=env,categories=steading
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.from) || has(oldSelf.spec.from) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.reason == 'LastBackupExists')",fieldPath=".spec.from",message="spec.from can be set only on a new environment; to replace the data of an existing environment, create a TenantRestore"
 // +kubebuilder:printcolumn:name="PHASE",type="string",JSONPath=".status.phase"
 // +kubebuilder:printcolumn:name="POWER",type="string",JSONPath=".status.power"
 // +kubebuilder:printcolumn:name="CONTEXT",type="string",JSONPath=".status.context.name"
@@ -41,7 +42,6 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.runtime) || has(self.repository) || has(self.hours) || has(self.stopAfterIdle) || has(self.expireAfter) || has(self.expireAt))",message="the fields runtime, repository, hours, stopAfterIdle, expireAfter and expireAt are for 'type: runtime' only; remove them or set 'type: runtime'"
 // +kubebuilder:validation:XValidation:rule="!has(self.components) || !has(self.runtime) || !has(self.runtime.ports) || self.runtime.ports.all(p, self.components.all(c, c.name != p.name))",message="a port and a component have the same name, and would have the same Service; rename the port or the component"
 // +kubebuilder:validation:XValidation:rule="!has(self.version) || !has(self.runtime) || !has(self.runtime.image) || self.runtime.image.matches(':[^/]+$')",message="the field 'version' does not set the tag of runtime.image; add the tag to runtime.image, as in node:22"
-// +kubebuilder:validation:XValidation:rule="!has(self.from) || has(oldSelf.from)",message="spec.from can be set only on a new environment; to replace the data of an existing environment, create a TenantRestore"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.from) || has(self.backup))",message="spec.from and spec.backup are for 'type: runtime' only; remove them or set 'type: runtime'"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for 'type: runtime' only; remove them or set 'type: runtime'"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || self.type == 'runtime' && (has(self.runtime) && has(self.runtime.image) || has(self.version) && has(self.update.range))",message="the field 'update' needs 'type: runtime'; it also needs either 'runtime.image', or both 'version' and 'update.range'"
@@ -50,12 +50,12 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="!self.?backupBeforeUpgrade.orValue(false) || !(has(self.update) || has(self.services) && self.services.exists(s, has(s.update)) || has(self.components) && self.components.exists(c, has(c.update)))",message="backupBeforeUpgrade is for versions that you change yourself, and automatic updates take their own backups; remove either backupBeforeUpgrade or every field 'update'"
 // +kubebuilder:validation:XValidation:rule="!has(self.builder) || self.type == 'runtime' && has(self.person)",message="a builder needs 'type: runtime' and spec.person"
 // +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit for one user, and is configured by the Tenant's spec.builds; remove all optional fields except builder, person, contextRef, network, state, expireAfter and expireAt"
-// +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="spec.builder and a builder's spec.person are immutable; delete the environment and create it again"
+// +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope) || self.builder.scope == oldSelf.builder.scope))",message="spec.builder and a builder's spec.person are immutable; create an environment with another name"
 type EnvironmentSpec struct {
 	// Type is runtime, remote-agent or local-agent. The platform deploys only environments of type runtime. An environment of type
 	// remote-agent or local-agent is a record of an environment that runs elsewhere, and stays in the phase Registered. The type cannot be
 	// changed.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; delete the environment and create it again"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; create an environment with another name, so that this one keeps its data"
 	Type EnvironmentType `json:"type"`
 
 	// Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
@@ -110,8 +110,8 @@ type EnvironmentSpec struct {
 	Repository *Repository `json:"repository,omitempty"`
 
 	// From names the backup that a new environment is restored from. Until the data is restored, only the environment's databases run. The
-	// field cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment
-	// starts empty.
+	// field can be added later only while the claim waits with the reason LastBackupExists. Changing or removing it has no effect once the
+	// restore has begun. Default: none, and the environment starts empty.
 	// +optional
 	From *BackupSource `json:"from,omitempty"`
 
@@ -137,7 +137,7 @@ type EnvironmentSpec struct {
 
 	// ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
 	// capacity, in order of name. If the tenant has no Context, the default is the platform's cluster, provided that the tenant may use it.
-	// An environment cannot move after it is placed. A machine is used only if it is named here.
+	// The context of a placed environment is changed with kubectl steading move. A machine is used only if it is named here.
 	// +optional
 	ContextRef *ContextReference `json:"contextRef,omitempty"`
 
@@ -259,7 +259,8 @@ type Expose struct {
 
 	// Access specifies who may open the URLs: Owners (the Tenant's owners, and the users in spec.person and spec.sharedWith), Team (also
 	// all members and viewers), SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict the access;
-	// status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Public.
+	// status.access shows the effective value. A change restarts nothing. Default: the tenant's default, or else Team. An environment that
+	// starts from a backup gets at most status.inheritedAccess.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
@@ -341,8 +342,8 @@ type Component struct {
 	// +optional
 	Hooks *ComponentHooks `json:"hooks,omitempty"`
 
-	// KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
-	// a later component of the same name reuses them. Set it before you remove the component. Default false.
+	// KeepVolumes retains the Secrets of a component without volumes when it is removed from the list. A component's volumes are always
+	// retained, with its Secrets, and are listed in status.keptVolumes. Default false.
 	// +optional
 	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }

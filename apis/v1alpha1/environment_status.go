@@ -125,6 +125,11 @@ type EnvironmentStatus struct {
 	// +optional
 	Access Access `json:"access,omitempty"`
 
+	// InheritedAccess is the access of the environment in spec.from: the narrower of its access at the time of the backup and at the time
+	// of the copy. It limits the default of spec.expose.access. Absent if that environment was public.
+	// +optional
+	InheritedAccess Access `json:"inheritedAccess,omitempty"`
+
 	// Addresses lists the URLs of the routed hosts, in the order of expose.services.
 	// +optional
 	// +listType=atomic
@@ -193,7 +198,7 @@ type EnvironmentStatus struct {
 	// +listMapKey=name
 	Services []ServiceStatus `json:"services,omitempty"`
 
-	// KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward
+	// KeptVolumes are the retained volumes, which a change has removed from a component or from spec.volumes. They count toward
 	// spec.size.storage until they are purged.
 	// +optional
 	// +listType=atomic
@@ -208,6 +213,11 @@ type EnvironmentStatus struct {
 	// backup is taken.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
+
+	// DefaultBackupsSkipped is the reason why the defaults of the Tenant's spec.backup.schedule and spec.backup.keepDeleted do not apply:
+	// Preview, Agent (the environment of a coding agent) or StoreUnreachable (its cluster cannot reach the built-in object store).
+	// +optional
+	DefaultBackupsSkipped BackupSkipReason `json:"defaultBackupsSkipped,omitempty"`
 
 	// Plan lists the actions that would be taken, in order. It is set while spec.state is Planned.
 	// +optional
@@ -306,6 +316,21 @@ type PlacedContext struct {
 	Name string `json:"name"`
 	// Reason is Requested, FirstWithRoom or PlatformFallback.
 	Reason PlacementReason `json:"reason"`
+	// Outage is set while the platform cannot reach the context. The environment may still be running, and the other status fields show its
+	// last known state.
+	// +optional
+	Outage *ContextOutage `json:"outage,omitempty"`
+}
+
+// A ContextOutage describes why the platform cannot reach a context.
+type ContextOutage struct {
+	// Reason of the Context's condition Reachable.
+	Reason string `json:"reason"`
+	// Message gives the cause.
+	// +optional
+	Message string `json:"message,omitempty"`
+	// Since is when the outage was detected.
+	Since metav1.Time `json:"since"`
 }
 
 // PlacementReason is the reason why a context was chosen.

@@ -41,7 +41,7 @@ type Hooks struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Needs []string `json:"needs,omitempty"`
-	// TimeoutSeconds is how long each command may take. After a timeout, its container is restarted. Default 300.
+	// TimeoutSeconds is how long each command may take. After a timeout, it is killed, and the hook fails. Default 300.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=21600
 	// +optional

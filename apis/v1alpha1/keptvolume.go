@@ -5,11 +5,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A KeptVolume is a volume claim that is retained from a removed component, or that was removed from spec.volumes.
+// A KeptVolume is a volume claim that is retained after a change has removed it from a component, from spec.volumes or from the runtime.
 type KeptVolume struct {
 	// Name of the volume claim.
 	Name string `json:"name"`
-	// Component that the volume belonged to. Empty if it was an entry of spec.volumes.
+	// Component that the volume belonged to. Empty if it was an entry of spec.volumes, or the docker sidecar's volume.
 	Component string `json:"component"`
 	// Size that the volume claim requests.
 	Size resource.Quantity `json:"size"`

@@ -93,8 +93,9 @@ type Runtime struct {
 	Ready *ReadyCheck `json:"ready,omitempty"`
 
 	// Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
-	// also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
-	// be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+	// also lets a backup freeze the command, and lets a stop terminate commands that ignore signals when they run as the first process. Set
+	// init to false for a command that must be the first process. Default on a cluster: true if the command is known, and is not an init
+	// process itself. Default on a machine: true if command is set, or if the image starts only a shell, an interpreter or sleep.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 
@@ -152,8 +153,7 @@ type ReadyCheck struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1500
 	WithinSeconds int32 `json:"withinSeconds,omitempty"`
-	// TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
-	// Default: 10.
+	// TimeoutSeconds is how long one run of the check may take. It has no effect on a machine. Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600

@@ -75,7 +75,8 @@ type EnvironmentPolicy struct {
 	// +optional
 	MaxIdle Period `json:"maxIdle,omitempty"`
 
-	// MaxAge is the age at which every environment expires at the latest, with a day's notice. Default: no limit.
+	// MaxAge is the age at which every environment expires at the latest, with a day's notice, even if it has the annotation
+	// steading.dev/protected. Default: no limit.
 	// +optional
 	MaxAge Period `json:"maxAge,omitempty"`
 

@@ -11,10 +11,6 @@ import (
 const (
 	// MaxServices is how many services an environment may have.
 	MaxServices = 64
-	// MostServices is how many services an environment could have before v0.7.0.
-	//
-	// Deprecated: Use [MaxServices].
-	MostServices = 32
 	// MostVolumes is how many volumes its services may have together.
 	MostVolumes = 32
 	// MostServiceVariables is how many variables one service may have.
@@ -168,7 +164,8 @@ type Service struct {
 	Links  `json:",inline"`
 	Common `json:",inline"`
 
-	// Files are read-only configuration files. A change of their content restarts the service. Default: none.
+	// Files are read-only configuration files. A change of their content restarts the service. A file at /.steading-mounts/PATH is instead
+	// copied to PATH, which must be in a mount of the volume steading-mounts. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=path
@@ -332,7 +329,8 @@ type Mount struct {
 	// +optional
 	ReadOnly bool `json:"readOnly,omitempty"`
 	// FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
-	// volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
+	// volume or of the volume steading-mounts. Copied files that have not been modified are replaced or removed when the image changes them.
+	// Default false.
 	// +optional
 	FollowsImage bool `json:"followsImage,omitempty"`
 	// Revision identifies the version of the mounted files. Changing it restarts the container, and runs a service with once: true again.

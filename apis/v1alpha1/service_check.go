@@ -11,6 +11,9 @@ import (
 	"strings"
 )
 
+// mountsVolume is the volume that holds writable bind mounts.
+const mountsVolume = "steading-mounts"
+
 // hostLabel matches the names that are valid in the cluster's DNS.
 var hostLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
@@ -104,7 +107,8 @@ func (c *serviceCheck) synced() {
 	}
 	for _, m := range c.members {
 		for _, mount := range m.Mounts {
-			if mount.FollowsImage && (synced == nil || mount.Volume != synced.Name || mount.SubPath == "") {
+			follows := mount.Volume == mountsVolume || synced != nil && mount.Volume == synced.Name
+			if mount.FollowsImage && (!follows || mount.SubPath == "") {
 				c.refuse(m, "the mount at %s is not a subPath of a synced volume: remove followsImage", mount.Path)
 			}
 		}

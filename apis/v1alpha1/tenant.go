@@ -77,8 +77,8 @@ type TenantSpec struct {
 	// +optional
 	Classes *TenantClasses `json:"classes,omitempty"`
 
-	// Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing the field deletes
-	// no existing backups.
+	// Backup specifies when the tenant's environments are backed up, and how long the backups are retained. Default: on a platform with
+	// backup storage, each environment is backed up every night and before its deletion.
 	// +optional
 	Backup *TenantBackup `json:"backup,omitempty"`
 
@@ -99,7 +99,8 @@ type TenantSpec struct {
 	Builds *Builds `json:"builds,omitempty"`
 
 	// PlatformCluster specifies whether environments may be placed on the platform's own cluster. Fallback: only while the tenant has no
-	// Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies only to later placements.
+	// Context, or if an environment names it while all the tenant's clusters are draining. Allowed: also whenever an environment names it.
+	// Denied: never. Default Fallback. A change applies only to later placements.
 	// +optional
 	// +kubebuilder:default=Fallback
 	PlatformCluster PlatformClusterPolicy `json:"platformCluster,omitempty"`
@@ -215,6 +216,11 @@ type Registry struct {
 	// images are pulled without a credential. A changed Secret is copied again within about ten minutes.
 	// +optional
 	PullSecretRef *LocalSecretReference `json:"pullSecretRef,omitempty"`
+
+	// Public allows built images, which contain source code, to be pushed to repositories below the prefix that can be read without a
+	// credential. Default: false, and a push that uses a credential is refused for such a repository.
+	// +optional
+	Public bool `json:"public,omitempty"`
 }
 
 // LocalSecretReference names a Secret. The field that contains the reference determines the namespace.

@@ -13,6 +13,8 @@ spec:
     maxEnvironments: 10
     perEnvironment: {cpu: "16", memory: 36864Mi, storage: 72Gi}
     total: {cpu: "160", memory: 368640Mi, storage: 720Gi}
+  environments:
+    expose: {access: Public} # The default, Team, needs the auth proxy, which the simulated edge cluster cannot run.
   platformCluster: Fallback
   docker: Denied
   deletionPolicy: Retain

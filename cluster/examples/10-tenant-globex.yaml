@@ -9,5 +9,3 @@ spec:
   owners:
   - kind: Group
     name: globex-admins
-  # Backups need real containers, or your own bucket: see docs/operate/backups.md.
-  backup: {keepObsolete: 30d}

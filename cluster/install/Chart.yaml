@@ -3,8 +3,8 @@ name: steading
 description: Steading on a control plane with Crossplane. Accounts, roles, admission and network policies, and on request the packages and their settings.
 type: application
 # The build sets both versions to that of the packages.
-version: 0.10.0
-appVersion: v0.10.0
+version: 0.11.0
+appVersion: v0.11.0
 kubeVersion: ">=1.32.0-0"
 home: https://github.com/steading-dev/steading
 sources:

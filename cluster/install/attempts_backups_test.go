@@ -5,6 +5,7 @@ func attemptsOnBackups() map[string]map[string]attempt {
 		nightly = "TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"
 		origin  = "Origin.backup.steading.dev/v1alpha1 steading-system/acme-dev"
 		task    = "Task.runtime.steading.dev/v1alpha1 steading-system/acme-dev"
+		values  = "Secret.v1 tenant-acme/closed.compose"
 		// needy identifies a stored Environment whose hook lists a nonexistent component or service in needs.
 		needy = "Environment.steading.dev/v1alpha1 tenant-acme/needy"
 	)
@@ -47,8 +48,14 @@ func attemptsOnBackups() map[string]map[string]attempt {
 		"refuse-provider-backup-elsewhere": {
 			"its lease":             {reason: "It elects a leader.", as: own, do: create("apiVersion: coordination.k8s.io/v1\nkind: Lease\nmetadata: {name: provider-backup, namespace: steading-system}")},
 			"an order":              {reason: "Units read it.", as: own, do: create(secret("steading-system", "steading.dev/task-order"))},
+			"a copy":                {reason: "A last backup reads it.", as: own, do: create(secret("steading-system", "steading.dev/reference-copy"))},
 			"its binding":           {reason: "It reads what claims name.", as: own, do: create(binding("tenant-acme", role, "provider-backup"))},
 			"a Secret comes back":   {reason: "A claim names it.", as: asPackage, do: create(secret("tenant-acme", "Opaque"))},
+			"a key comes back":      {reason: "A claim names it.", as: asPackage, do: change(values, "data: {added: dHdv}")},
+			"the first key":         {reason: "A claim names it.", as: asPackage, do: change("Secret.v1 tenant-acme/db-values", "data: {added: dHdv}")},
+			"changing a value":      {reason: "Others use it.", as: asPackage, do: change(values, "data: {kept: dHdv}"), want: orders},
+			"removing a key":        {reason: "Others use it.", as: asPackage, do: change(values, "data: {kept: null}"), want: orders},
+			"labeling a Secret":     {reason: "The label allows its deletion.", as: asPackage, do: change("Secret.v1 tenant-acme/db-values", "metadata: {labels: {steading.dev/compose-of: a}}"), want: orders},
 			"another lease":         {reason: "Others elect leaders.", as: asPackage, do: create(lease("kube-system")), want: "may write only the Lease"},
 			"a ConfigMap elsewhere": {reason: "No claim names it.", as: asPackage, do: create(configMap("kube-system")), want: orders},
 			"a Secret of operators": {reason: "It only reads them.", as: own, do: create(secret("steading-system", "Opaque")), want: orders},

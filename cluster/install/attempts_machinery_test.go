@@ -87,6 +87,7 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 			"crossplane":                       {reason: "It deletes what is not desired any more.", as: crossplane, do: remove(boundary)},
 			"the garbage collector":            {reason: "It deletes them when the composite is gone.", as: garbageCollector, do: remove(boundary)},
 			"the namespace controller":         {reason: "When steading-system goes.", as: namespaceController, do: remove(boundary)},
+			"the provider":                     {reason: "The garbage collector misses late resources.", as: provider, do: remove(boundary)},
 			"an operator behind broken glass":  {reason: "Then he may.", as: operator, do: remove(cracked)},
 			"an operator without broken glass": {reason: "It has to be said.", as: operator, do: remove(boundary), want: "or first set the annotation steading.dev/break-glass on it, with the reason as value"},
 			"an administrator too":             {reason: "He is an operator.", as: admin, do: remove(boundary), want: "Boundary acme-dev is deleted with its claim: delete the claim"},

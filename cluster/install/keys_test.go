@@ -43,7 +43,7 @@ func keyGroups() map[string]keyGroup {
 		// These keys give such users no new ability: they could achieve the same through the spec or a shell. Each key affects only the
 		// user's environment.
 		"on an Environment, by whoever works in it": {
-			keys: "accept-loss accept-restore awake-until hold. plan-for plan-retained purge-volumes restart rollback-not-before stop. stop-timeout update",
+			keys: "accept-loss accept-restore awake-until hold. move plan-for plan-move plan-retained purge-volumes restart rollback-not-before start-empty stop. stop-timeout update",
 			on:   claim, may: []user{owner, person, colleague}, mayNot: []user{otherMember},
 		},
 		"on a RunnerPool, by owners": {
@@ -52,7 +52,7 @@ func keyGroups() map[string]keyGroup {
 		// A member sets these keys only when requesting a backup. The label final-export takes effect only together with a spec.trigger
 		// value that only provider-backup may set.
 		"on a TenantExport, by owners": {
-			keys: "backup.steading.dev/for-clone backup.steading.dev/start-by final-export size-accepted",
+			keys: "backup.steading.dev/for-clone backup.steading.dev/start-by check-only final-export size-accepted",
 			on:   []string{"TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"}, may: []user{owner}, mayNot: []user{person},
 		},
 		"on Steading's namespaces, by the platform": {
@@ -65,8 +65,8 @@ func keyGroups() map[string]keyGroup {
 			on:   []string{"Namespace.v1 foreign"}, may: []user{operator}, mayNot: []user{owner},
 		},
 		"on objects in the platform's namespaces and those of runners, by the platform": {
-			keys: `cache-inputs chart-features context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
-				runner runner-cache contexts.steading.dev/ forgejo.steading.dev/counted forgejo.steading.dev/made-at
+			keys: `cache-inputs context credential-since credential-source day dns-policy gate-route next-day pool registration registration-uuid
+				runner runner-cache backup.steading.dev/secret-type contexts.steading.dev/ forgejo.steading.dev/counted forgejo.steading.dev/made-at
 				gate.steading.dev/held
 				gate.steading.dev/held-by- gate.steading.dev/spent gate.steading.dev/used gate.steading.dev/wake
 				egress-proxy reload restricted`,
@@ -81,15 +81,12 @@ func keyGroups() map[string]keyGroup {
 		"on objects in an environment, by its charts": {
 			keys: `avoids-nodes before-hold component follows full-start given-annotations held image-facts kept leaders left-out memory moved needs
 				preparation prepared renewal replaces report restored-components restored-from unfinished-restore revision service settings step stores template
-				variables volume release.steading.dev/class release.steading.dev/closed release.steading.dev/failed-request
+				variables volume waits release.steading.dev/class release.steading.dev/closed release.steading.dev/failed-request
 				release.steading.dev/hooks release.steading.dev/image-choice release.steading.dev/image-reason release.steading.dev/left-out
 				release.steading.dev/partly-checked release.steading.dev/power release.steading.dev/request release.steading.dev/settings
-				release.steading.dev/workloads release.steading.dev/egress release.steading.dev/stop-timeout`,
+				release.steading.dev/workloads release.steading.dev/egress release.steading.dev/stop-timeout
+				release.steading.dev/digest release.steading.dev/signature`,
 			on: []string{"Secret.v1 acme-dev/another"}, may: []user{deployer}, mayNot: []user{owner, person},
-		},
-		// This key can only cause an Account to reject more credentials.
-		"on an Account, by operators and the platform": {
-			keys: "requires-epoch",
 		},
 		// Without these keys, an operator's next recover adds a kit's settings again. They also time the first kit after a recovery.
 		"on a Tenant or a ClusterProviderConfig, by whoever may change its spec": {
@@ -103,13 +100,16 @@ func keyGroups() map[string]keyGroup {
 		"no provider acts on them": {
 			keys: "agent-grant compose-sources compose-volumes entrypoints project rehearsal send-ignored up-by",
 		},
-		// The tenant's backup schedule skips an Environment with the key agent or pull-request, and a Secret with the key compose-of can
+		// The default backups skip an Environment with the key agent or pull-request, and a Secret with the key compose-of can
 		// expire. Users who can set these keys can also delete the object.
 		"they only shorten the life of the object's own data": {
 			keys: "agent compose-of pull-request written-at",
 		},
+		"it only narrows the access of the Environment's own URLs": {
+			keys: "default-access",
+		},
 		"no label or annotation": {
-			keys: `steading.dev/ chart-secrets claim context-credential definitions-asked hosts machine-credential notification-record object task-order
+			keys: `steading.dev/ chart-secrets claim context-credential definitions-asked hosts machine-credential notification-record object reference-copy task-order
 				runtime.steading.dev/context-credential`,
 		},
 	}
@@ -131,7 +131,7 @@ var ownKey = regexp.MustCompile(`^"([a-z]+\.)*steading\.dev/[a-z.-]*"$`)
 func scanSources(t *testing.T, visit func(file, text string)) {
 	t.Helper()
 	root := os.DirFS("../..")
-	for _, folder := range []string{"apis", "functions", "gate", "internal/chartfeatures", "providers"} {
+	for _, folder := range []string{"apis", "functions", "gate", "providers"} {
 		err := fs.WalkDir(root, folder, func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
 				return err

@@ -80,6 +80,7 @@ func (c *cluster) testPower(t *testing.T) {
 			as:     provider,
 			may: []string{
 				"update boundaries.runtime.steading.dev steading-system/x", "update boundaries.runtime.steading.dev/status steading-system/x", "create ledgers.runtime.steading.dev steading-system/*",
+				"delete boundaries.runtime.steading.dev steading-system/x", "delete finalexports.backup.steading.dev steading-system/x",
 				"create usageevents.runtime.steading.dev steading-system/*", "update environments.steading.dev/status tenant-acme/dev", "delete environments.steading.dev tenant-acme/dev",
 				"create namespaces -/*", "delete namespaces -/acme-dev", "patch networkpolicies.networking.k8s.io acme-dev/x", "create events tenant-acme/*", "patch events tenant-acme/x",
 				"get secrets steading-system/x", "get secrets acme-dev/steading-pull", "create secrets acme-dev/steading-pull", "create serviceaccounts/token acme-dev/steading-deployer",
@@ -94,7 +95,7 @@ func (c *cluster) testPower(t *testing.T) {
 				"bind clusterroles.rbac.authorization.k8s.io -/system:openshift:scc:steading-environment",
 			},
 			not: []string{
-				"create boundaries.runtime.steading.dev steading-system/*", "delete boundaries.runtime.steading.dev steading-system/x", "update boundaries.runtime.steading.dev acme-dev/x",
+				"create boundaries.runtime.steading.dev steading-system/*", "delete placements.runtime.steading.dev steading-system/x", "update boundaries.runtime.steading.dev acme-dev/x",
 				"update usageevents.runtime.steading.dev steading-system/x", "delete usagedays.runtime.steading.dev steading-system/x",
 				"create environments.steading.dev tenant-acme/*", "update environments.steading.dev tenant-acme/dev", "delete tenants.steading.dev steading-system/acme",
 				"get xenvironments.steading.dev -/dev-x", "list secrets -/*", "list secrets steading-system/*", "watch secrets -/*", "get secrets acme-dev/x", "get secrets kube-system/x",

@@ -1,14 +1,12 @@
 package install
 
 import (
-	"bytes"
 	"embed"
-	"errors"
 	"fmt"
-	"io"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 // LabelTarget is "true" on the objects that the provider also installs on registered clusters.
@@ -30,15 +28,11 @@ func Targets() ([]*unstructured.Unstructured, error) {
 		if err != nil {
 			return nil, fmt.Errorf("cannot read the manifests: %w", err)
 		}
-		for d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(b), 4096); ; {
-			u := &unstructured.Unstructured{}
-			err := d.Decode(&u.Object)
-			if errors.Is(err, io.EOF) {
-				break
-			}
-			if err != nil {
-				return nil, fmt.Errorf("cannot read manifest %s: %w", e.Name(), err)
-			}
+		objects, err := yamlstream.Objects(b)
+		if err != nil {
+			return nil, fmt.Errorf("cannot read manifest %s: %w", e.Name(), err)
+		}
+		for _, u := range objects {
 			if u.GetLabels()[LabelTarget] == "true" {
 				targets = append(targets, u)
 			}

@@ -75,7 +75,7 @@ login: {}
   #   ca: ""                           # default: the cluster's own; system for a public certificate; or PEM
   #   serverName: ""                   # the name in its certificate, if it differs from the hostname in url
   #   trustsIssuer: false              # required with an issuer; if false, user names begin with login:
-  # pluginURL: https://files.example.com/steading/v0.10.0  # download link in the web UI: a directory named after the release, or any page
+  # pluginURL: https://files.example.com/steading/v0.11.0  # download link in the web UI: a directory named after the release, or any page
   # mcp: false                         # serves the tools for coding agents at url/mcp; needs apiServer
   # issuer: https://id.example.com     # optional with apiServer
   # clientID: steading

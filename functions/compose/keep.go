@@ -6,7 +6,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 // Keep returns a desired object that leaves an observed child unchanged. It omits the fields that the API server and the child's
@@ -32,9 +31,6 @@ func Keep(observed client.Object) (client.Object, error) {
 		out.SetAnnotations(map[string]string{names.AnnotationSkipFinalExport: "true"})
 		out.Object["spec"] = raw["spec"] // A rehearsal's Environment gets no finalizer: no provider would remove it.
 		return out, nil
-	}
-	if features, ok := in.GetAnnotations()[chartfeatures.Annotation]; ok { // The annotation is part of a Placement's request.
-		out.SetAnnotations(map[string]string{chartfeatures.Annotation: features})
 	}
 	// Keep the finalizer and spec.forProvider in the desired object: Crossplane removes a field that it applied earlier unless the field is
 	// still desired.

@@ -43,6 +43,10 @@ func Compose(in compose.Input) (compose.Output, error) {
 	}
 	status := statusOf(xr.Spec, observed, out.Conditions)
 	status.Message = cmp.Or(status.Message, out.Waiting())
+	if observed != nil && !out.InProgress { // context add relies on these fields to describe the current spec.server.
+		status.Credential = observed.Status.AtProvider.Credential
+		status.RejectedCredential = observed.Status.AtProvider.RejectedCredential
+	}
 	out.Status = &status
 	if e := transition(cluster, xr.Status, status, out.Conditions); e != nil {
 		out.Events = append(out.Events, *e)

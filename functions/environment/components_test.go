@@ -9,6 +9,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
@@ -197,6 +198,25 @@ func TestRemovedComponentIsUninstalled(t *testing.T) {
 	l.run().wantStates("cache 2.0.0 Running", "db 1.0.0 Deleting")
 	delete(l.in.Children, childOf("db"))
 	l.run().wantStates("cache 2.0.0 Running").wantEvent("ComponentRemoved")
+}
+
+func TestVolumeThatAComponentNoLongerUsesIsPurgedOnlyAfterTheChange(t *testing.T) {
+	l := provisionedWith(t, db)
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) {
+		b.Status.AtProvider.KeptVolumes = []steading.KeptVolume{{Name: "data", Component: "db", UID: "old"}}
+	})
+	for mounted, inUse := range map[string]bool{"data": true, "storage": false} {
+		edit(t, l.in, childOf("db"), func(r *runtimev1.Release) { r.Status.AtProvider.Deployed.Volumes = &[]string{mounted} })
+		l.in.Composite.SetAnnotations(map[string]string{names.AnnotationPurgeVolumes: "old"})
+		if kept := l.run().status().KeptVolumes; len(kept) != 1 || kept[0].InUse != inUse {
+			t.Errorf("while the working version mounts %s, the kept volumes are %+v", mounted, kept)
+		}
+		edit(t, l.in, boundary, func(b *runtimev1.Boundary) {
+			if purged := b.Spec.ForProvider.Purge; (len(purged) == 0) != inUse {
+				t.Errorf("while the working version mounts %s, the Boundary purges %v", mounted, purged)
+			}
+		})
+	}
 }
 
 func TestStoppedComponents(t *testing.T) {

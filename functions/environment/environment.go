@@ -36,7 +36,8 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e), egress: egress.Of(e)}
-	c.exposure = edge.ExposureOf(e, c.workspace)
+	inherited := origin.InheritedAccess(e)
+	c.exposure = edge.ExposureOf(e, c.workspace, inherited)
 	if origin.AwaitsData(e) || updates.IsRollingBack() || c.egress.Stops() || unfinishedrestore.Stops(e) {
 		c.power = steading.PowerStopped
 	}
@@ -55,6 +56,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	c.out.Conditions = append(c.out.Conditions, current...)
+	c.status.InheritedAccess = inherited
 	c.out.Status = &c.status
 	decided, err := e.HaveReported(c.out, observed.ChildPlacement)
 	if err != nil {
@@ -94,7 +96,6 @@ func (c *composition) compose() (err error) {
 		Version:     c.workspace.Version(),
 		Power:       power.Claimed(e),
 		Workspace:   c.workspace.Request(),
-		Features:    c.workspace.Features(),
 		Components:  release.RequestComponents(e),
 		Schedule:    schedule.Request(e),
 		ClusterOnly: machine.ClusterOnly(e),
@@ -132,7 +133,7 @@ func (c *composition) expired() {
 	c.out.Conditions = slices.Concat(
 		[]xpv2.Condition{compose.False(steading.ConditionAdmitted, steading.ReasonExpired, "")},
 		withdrawn(e, steading.ReasonExpired),
-		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation()),
 		c.workspace.Pending(),
 		c.export.Conditions(),
 	)
@@ -195,7 +196,7 @@ func (c *composition) conditionsOnCluster() []xpv2.Condition {
 		origin.Conditions(e),
 		release.Paused(e),
 		c.export.Conditions(),
-		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation()),
 		c.workspace.Pending(),
 		edge.Conditions(e, c.exposure),
 		c.workspace.Findings(),
@@ -213,7 +214,7 @@ func (c *composition) onMachine() error {
 	c.out.Conditions = slices.Concat(
 		[]xpv2.Condition{placement.Admitted(e), placement.Placed(e), container.Deployed(c.out), container.Exposed()},
 		origin.Conditions(e),
-		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation()),
 		// Set the cluster-only conditions too: Crossplane would otherwise keep the values that they had before the environment was placed
 		// on a machine.
 		[]xpv2.Condition{compose.True(steading.ConditionBoundaryReady, steading.ReasonStands, "a machine needs no namespace"), edge.Certified(e)},

@@ -87,7 +87,9 @@ func grant(p *runtimev1.Placement) {
 	}
 	p.Status.AtProvider.Refusal = nil
 	p.Status.AtProvider.DecidedGeneration = p.GetGeneration()
-	p.Status.AtProvider.Tenant = &runtimev1.TenantSettings{Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}}}
+	p.Status.AtProvider.Tenant = &runtimev1.TenantSettings{
+		Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}}, Expose: &steading.ExposePolicy{Access: steading.AccessPublic},
+	}
 	ready(p)
 }
 

@@ -24,7 +24,7 @@ func TestGateSettingsCombineTheClaimAndTheTenantPolicy(t *testing.T) {
 		policy  policy
 		want    *gate
 	}{
-		{},
+		{want: &gate{Access: steading.AccessTeam}},
 		{policy: policy{Access: owners, Wake: true}, want: &gate{Access: owners, Wake: true}},
 		{planned: true, access: public, want: &gate{Access: owners, Wake: true}},
 		{access: public, wake: new(false), policy: policy{Access: owners, Wake: true, WakeOutsideHours: true}},
@@ -32,7 +32,7 @@ func TestGateSettingsCombineTheClaimAndTheTenantPolicy(t *testing.T) {
 		{planned: true, policy: policy{WidestAccess: signedIn}, want: &gate{Access: signedIn}},
 		{access: public, policy: policy{WidestAccess: signedIn}, want: &gate{Access: signedIn}},
 		{access: owners, policy: policy{WidestAccess: signedIn}, want: &gate{Access: owners}},
-		{wake: new(true), policy: policy{WakeOutsideHours: true}, want: &gate{Access: public, Wake: true, WakeOutsideHours: true}},
+		{wake: new(true), policy: policy{Access: public, WakeOutsideHours: true}, want: &gate{Access: public, Wake: true, WakeOutsideHours: true}},
 	} {
 		edit(t, l.in, placement, func(p *runtimev1.Placement) {
 			p.Status.AtProvider.Tenant.Expose, p.Status.AtProvider.Exposure = &step.policy, &runtimev1.Exposure{Zone: "example.com"}

@@ -161,3 +161,40 @@ func TestAFailedCopyIsRestoredAgainOnceItsChangeIsDeployed(t *testing.T) {
 	c.reach(backupv1.Complete)
 	c.want(steading.PowerRunning, steading.ReasonRestored)
 }
+
+// A change of the Placement would start an idle environment, and Flux removes an annotation that is not in git.
+func TestThePlacementRecordsTheInitialDataOnlyUntilItIsPlaced(t *testing.T) {
+	spec := steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1.4.2"}
+	in := compose.Input{Composite: composite(t, spec, steading.EnvironmentStatus{})}
+	next := func(annotation string) runtimev1.PlacementParameters {
+		t.Helper()
+		in.Composite.SetAnnotations(map[string]string{names.AnnotationStartEmpty: annotation})
+		out, err := environment.Compose(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		in = observed(t, in, out)
+		desired, _ := out.Children[placement].Object.(*runtimev1.Placement)
+		if desired == nil {
+			return runtimev1.PlacementParameters{}
+		}
+		return desired.Spec.ForProvider
+	}
+	if p := next("last"); p.StartEmpty != "last" || p.FromBackup {
+		t.Fatalf("the Placement has %+v", p)
+	}
+	// A claim that waits for a decision on its last backup gets spec.from.
+	spec.From = &steading.BackupSource{}
+	in.Composite = composite(t, spec, steading.EnvironmentStatus{})
+	next("last")
+	edit(t, in, origin, func(o *backupv1.Origin) {
+		o.Status.AtProvider = backupv1.Progress{Phase: backupv1.Running, Bundle: "id"}
+	})
+	if p := next("last"); !p.FromBackup {
+		t.Fatalf("the Placement has %+v", p)
+	}
+	edit(t, in, placement, grant)
+	if p := next(""); p.StartEmpty != "last" || !p.FromBackup {
+		t.Errorf("after the placement, the Placement has %+v", p)
+	}
+}

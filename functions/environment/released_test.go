@@ -12,8 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestClaimsOfAnEarlierReleaseComposeTheSameObjects compares the output with the objects that commit 5527fdf composed. The golden file is never
-// regenerated, because a difference would change environments whose claims have not changed.
+// TestClaimsOfAnEarlierReleaseComposeTheSameObjects compares the output with the objects that commit 5527fdf composed, plus the URL
+// variables of chart 0.4.0. The golden file is never regenerated, because a difference would change environments whose claims have not changed.
 func TestClaimsOfAnEarlierReleaseComposeTheSameObjects(t *testing.T) {
 	got := strings.Builder{}
 	for _, claim := range []string{

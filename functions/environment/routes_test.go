@@ -55,23 +55,19 @@ func TestRoutesFollowClaimAndTenant(t *testing.T) {
 	}
 }
 
-func TestReleaseGetsTheURLVariablesUnlessItsChartIsTooOld(t *testing.T) {
-	for chart, want := range map[string]*map[string]string{"0.3.0": nil, "0.4.0": {
+func TestReleaseGetsTheURLVariables(t *testing.T) {
+	l := provisioned(t)
+	edit(t, l.in, placement, func(p *runtimev1.Placement) {
+		seen := &p.Status.AtProvider
+		seen.Exposure = &runtimev1.Exposure{Zone: "example.com", Ingress: steading.ContextIngress{Port: 8443}}
+		seen.Certificates = true
+	})
+	want := &map[string]string{
 		"STEADING_URL": "https://mcp.acme-dev.example.com:8443", "STEADING_URL_MCP": "https://mcp.acme-dev.example.com:8443",
 		"STEADING_HOSTNAME": "mcp.acme-dev.example.com", "STEADING_HOSTNAME_MCP": "mcp.acme-dev.example.com",
-	}} {
-		l := provisioned(t)
-		edit(t, l.in, placement, func(p *runtimev1.Placement) {
-			seen := &p.Status.AtProvider
-			seen.Exposure = &runtimev1.Exposure{Zone: "example.com", Ingress: steading.ContextIngress{Port: 8443}}
-			seen.Certificates = true
-			seen.Grant.Chart.Version = chart
-		})
-		l.setSpec(func(s *steading.EnvironmentSpec) { s.Expose = mcp() }).run()
-		edit(t, l.in, release, func(r *runtimev1.Release) {
-			if diff := cmp.Diff(want, r.Spec.ForProvider.Addresses); diff != "" {
-				t.Errorf("chart %s: -want +got:\n%s", chart, diff)
-			}
-		})
+	}
+	got := l.setSpec(func(s *steading.EnvironmentSpec) { s.Expose = mcp() }).run().parameters().Addresses
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("-want +got:\n%s", diff)
 	}
 }

@@ -37,6 +37,7 @@ func (c *composition) buildStatus() {
 	edge.SetPlanStatus(e, c.exposure, st)
 	c.workspace.SetStatus(st)
 	c.export.SetStatus(st)
+	st.DefaultBackupsSkipped = e.Tenant().DefaultBackupsSkipped
 }
 
 func (c *composition) phase() steading.EnvironmentPhase {

@@ -4,6 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -94,4 +97,30 @@ func TestAVolumeThatFailedToGrowIsNamed(t *testing.T) {
 	if c.Reason != steading.ReasonResizeFailed || l.status().Message != "volume data has 2Gi" || !l.out.Ready {
 		t.Errorf("have %+v, the message %q, and ready %t", c, l.status().Message, l.out.Ready)
 	}
+}
+
+func TestAFullVolumeIsNamedWithTheFieldThatEnlargesIt(t *testing.T) {
+	l := provisioned(t)
+	fault := func(reason xpv2.ConditionReason, capacity string) *runtimev1.VolumeFault {
+		return &runtimev1.VolumeFault{Reason: string(reason), Capacity: resource.MustParse(capacity)}
+	}
+	edit(t, l.in, release, func(r *runtimev1.Release) {
+		r.Status.AtProvider.Volumes = &runtimev1.VolumeRecord{Claims: []runtimev1.RecordedVolume{
+			{Name: "acme-devops-home", Fault: fault(steading.ReasonVolumeNearlyFull, "10Gi")},
+			{Name: "acme-devops-volume-data", Fault: fault(steading.ReasonVolumeFull, "256Mi")},
+		}}
+	})
+	const want = "volume data (256Mi) is full: to enlarge it, set x-steading.size of volume data to 512Mi (spec.volumes in a claim); " +
+		"volume home (10Gi) is nearly full: to enlarge it, set spec.runtime.home.size to 13Gi"
+	if c := condition(l.run().out, steading.ConditionVolumesHealthy); c.Reason != steading.ReasonVolumeFull || l.status().Message != want || !l.out.Ready {
+		t.Errorf("have %+v, the message %q, and ready %t", c, l.status().Message, l.out.Ready)
+	}
+}
+
+func TestLostKeysAreReportedAndLeaveTheEnvironmentReady(t *testing.T) {
+	l := provisioned(t)
+	edit(t, l.in, release, func(r *runtimev1.Release) {
+		r.Status.AtProvider.LostKeys = &runtimev1.LostKeys{Message: "Redis cannot save"}
+	})
+	l.run().wantLoss(steading.EnvironmentRunning, true, "discarded recent changes: Redis cannot save")
 }

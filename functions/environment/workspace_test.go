@@ -11,7 +11,6 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 func ofImage(image string, ports ...steading.Port) steading.EnvironmentSpec {
@@ -58,25 +57,23 @@ func TestAnImageNeedsNoVersion(t *testing.T) {
 	runningImage(t).want(steading.EnvironmentRunning, true, placement, boundary, release)
 }
 
-func TestPlacementListsEveryChartFeatureAndRequestsTheNewest(t *testing.T) {
-	spec := ofImage("node:22")
-	if got := begin(t, spec).request().Workspace.Feature; got != "" {
-		t.Errorf("a plain runtime requests the feature %q, want the default", got)
+// Any change of a Placement starts an idle environment, so an upgrade must not remove the field.
+func TestPlacementKeepsTheFeatureThatAnEarlierReleaseRequested(t *testing.T) {
+	l := begin(t, ofImage("node:22"))
+	edit(t, l.in, placement, func(p *runtimev1.Placement) { p.Spec.ForProvider.Request.Workspace.Feature = "ulimits" })
+	if got := l.run().request().Workspace.Feature; got != "ulimits" {
+		t.Errorf("the request has the feature %q, want the stored one", got)
 	}
-	spec.Runtime.Init = new(true)
-	spec.Runtime.DockerResolver = true
-	l := begin(t, spec)
-	if got := l.request().Workspace.Feature; got != runtimev1.FeatureDockerResolver {
-		t.Errorf("the request names the feature %q, want the newest", got)
-	}
-	desired := l.out.Children[placement].Object
-	kept, err := compose.Keep(desired)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for name, p := range map[string]metav1.Object{"desired": desired, "kept": kept} {
-		if got, want := p.GetAnnotations()[chartfeatures.Annotation], "workspace,docker-like,docker-resolver"; got != want {
-			t.Errorf("the %s Placement lists %q, want %q", name, got, want)
+}
+
+func TestAReleaseLeavesAnOutdatedChartWhileItsChangeIsNotGranted(t *testing.T) {
+	for deployed, want := range map[string]string{"0.7.0": "0.11.0", "0.10.0": "0.10.0"} {
+		l := runningImage(t)
+		edit(t, l.in, release, func(r *runtimev1.Release) { r.Spec.ForProvider.Chart.Version = deployed })
+		edit(t, l.in, placement, func(p *runtimev1.Placement) { p.Status.AtProvider.Grant.Chart.Version = "0.11.0" })
+		p := l.setSpec(func(s *steading.EnvironmentSpec) { s.Runtime.Image = "perl:5" }).run().parameters()
+		if p.Chart.Version != want || p.Workspace.Runtime.Image == "perl:5" {
+			t.Errorf("chart %s: the Release gets chart %s and image %s, want chart %s and the previous image", deployed, p.Chart.Version, p.Workspace.Runtime.Image, want)
 		}
 	}
 }

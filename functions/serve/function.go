@@ -29,11 +29,14 @@ type Function struct {
 	composers map[schema.GroupVersionKind]compose.Composer
 	metrics   *Metrics
 	served    *crdChecker
+	// clock decides when a change counts as unprocessed, and when a result of the CRD check is outdated.
+	clock clock.PassiveClock
 }
 
 // NewFunction returns a Function with the given composers.
 func NewFunction(composers map[schema.GroupVersionKind]compose.Composer, m *Metrics) *Function {
-	return &Function{composers: composers, metrics: m, served: newCRDChecker(clock.RealClock{})}
+	now := clock.RealClock{}
+	return &Function{composers: composers, metrics: m, served: newCRDChecker(now), clock: now}
 }
 
 // RunFunction composes one composite. A composer's error becomes a fatal result, and Crossplane changes nothing.
@@ -80,7 +83,7 @@ func (f *Function) compose(req *fnv1.RunFunctionRequest, composer compose.Compos
 		if !v.Holds() { // An outdated CRD may not have the field.
 			report = reportGeneration(req, in.Composite, out, rsp)
 		}
-		due := reportUnprocessed(in, &out, time.Now())
+		due := reportUnprocessed(in, &out, f.clock.Now())
 		err = encode(in, out, report, rsp)
 		if due > 0 && due < rsp.GetMeta().GetTtl().AsDuration() {
 			rsp.GetMeta().Ttl = durationpb.New(due)

@@ -16,13 +16,26 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// backup is the name of the child that is composed from spec.backup.
+// backup is the name of the BackupSchedule among the children.
 const backup = "backup"
 
+// backupSettings returns the settings for the tenant's BackupSchedule, or nil if the tenant needs none. provider-backup applies the
+// defaults. Without backup storage, only a Tenant that requests backups gets a BackupSchedule, which then reports the missing storage.
+func backupSettings(xr *steading.Tenant, h *runtimev1.Home) *steading.TenantBackup {
+	switch {
+	case h != nil && h.Status.AtProvider.BackupStorage:
+		return cmp.Or(xr.Spec.Backup, &steading.TenantBackup{})
+	case xr.Spec.Backup == nil, xr.Spec.Backup.Schedule == steading.NoBackupSchedule:
+		return nil
+	default:
+		return xr.Spec.Backup
+	}
+}
+
 // emitBackup adds the BackupSchedule and copies its status. Backups do not affect the tenant's readiness.
-func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, out *compose.Output, status *steading.TenantStatus) error {
+func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, settings *steading.TenantBackup, out *compose.Output, status *steading.TenantStatus) error {
 	const t = steading.ConditionBackedUp
-	if xr.Spec.Backup == nil {
+	if settings == nil {
 		if xr.Status.GetCondition(t).Reason != "" {
 			out.Conditions = append(out.Conditions, compose.False(t, steading.ReasonSuspended, ""))
 		}
@@ -37,7 +50,7 @@ func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, out 
 		TypeMeta:   metav1.TypeMeta{APIVersion: backupv1.GroupVersion.String(), Kind: backupv1.BackupScheduleKind},
 		ObjectMeta: compose.ObjectMeta(names.Home(m.Name), id),
 		Spec: backupv1.BackupScheduleSpec{ForProvider: backupv1.BackupScheduleParameters{
-			Identity: id, Claim: runtimev1.ClaimReference{Namespace: m.Namespace, Name: m.Name}, Settings: *xr.Spec.Backup,
+			Identity: id, Claim: runtimev1.ClaimReference{Namespace: m.Namespace, Name: m.Name}, Settings: *settings,
 		}},
 	}})
 	c := compose.False(t, steading.ReasonPendingDecision, "waiting for provider-backup")
@@ -47,7 +60,10 @@ func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, out 
 			c = compose.True(t, steading.ReasonOnSchedule, "")
 		}
 	}
-	out.Conditions, status.Message = append(out.Conditions, c), cmp.Or(status.Message, c.Message)
+	out.Conditions = append(out.Conditions, c)
+	if c.Reason != steading.ReasonNoSchedule { // The Tenant has turned the schedule off, so that is not a problem.
+		status.Message = cmp.Or(status.Message, c.Message)
+	}
 	if observed == nil || observed.Status.AtProvider.Scratch == nil {
 		return nil
 	}

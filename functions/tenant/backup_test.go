@@ -100,3 +100,31 @@ func TestARehearsalGetsItsEnvironment(t *testing.T) {
 		t.Errorf("have %v, want the broken spec named", err)
 	}
 }
+
+func TestATenantGetsABackupScheduleIfThereIsStorageOrItRequestsBackups(t *testing.T) {
+	off := &steading.TenantBackup{Schedule: steading.NoBackupSchedule}
+	for name, tc := range map[string]struct {
+		settings      *steading.TenantBackup
+		storage, want bool
+	}{
+		"DefaultsWithStorage":    {nil, true, true},
+		"DefaultsWithoutStorage": {nil, false, false},
+		"OffWithStorage":         {off, true, true}, // An Environment can have its own schedule.
+		"OffWithoutStorage":      {off, false, false},
+		"RequestWithoutStorage":  {&steading.TenantBackup{KeepDeleted: "7d"}, false, true},
+	} {
+		xr := compositeOf(t, &steading.Tenant{Spec: steading.TenantSpec{Backup: tc.settings}})
+		out, _ := composed(t, composetest.Observed(t, Compose, xr, home, func(h *runtimev1.Home) { h.Status.AtProvider.BackupStorage = tc.storage }))
+		if _, got := out.Children[backup]; got != tc.want {
+			t.Errorf("%s: the BackupSchedule is desired: %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
+func TestATurnedOffScheduleLeavesTheMessageEmpty(t *testing.T) {
+	off := xpv2.Condition{Type: xpv2.TypeReady, Status: corev1.ConditionFalse, Reason: steading.ReasonNoSchedule, Message: "no backups are scheduled"}
+	out, status := composed(t, backedUp(t, func(s *backupv1.BackupSchedule) { s.SetConditions(off) }))
+	if c := out.Conditions[len(out.Conditions)-1]; c.Reason != off.Reason || status.Message != "" {
+		t.Errorf("have %+v and the message %q", c, status.Message)
+	}
+}

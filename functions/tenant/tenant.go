@@ -44,11 +44,23 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if e := transition(xr.Status, status, stands); e != nil {
 		out.Events = append(out.Events, *e)
 	}
-	err = emitBackup(in, m, xr, &out, &status)
+	err = emitBackup(in, m, xr, backupSettings(xr, observed), &out, &status)
 	if c, ok := notified(xr, observed); ok {
 		out.Conditions, status.Message = append(out.Conditions, c), cmp.Or(status.Message, c.Message)
 	}
+	if c, ok := sharedDisks(observed); ok {
+		out.Conditions, status.Message = append(out.Conditions, c), cmp.Or(status.Message, c.Message)
+	}
 	return out, err
+}
+
+// sharedDisks returns the condition VolumesHealthy, which provider-runtime sets on the Home once a shared disk has had a fault. h may be nil.
+func sharedDisks(h *runtimev1.Home) (xpv2.Condition, bool) {
+	if h == nil {
+		return xpv2.Condition{}, false
+	}
+	c := h.GetCondition(steading.ConditionVolumesHealthy)
+	return xpv2.Condition{Type: c.Type, Status: c.Status, Reason: c.Reason, Message: c.Message}, c.Reason != ""
 }
 
 func desiredHome(m compose.Machinery, spec steading.TenantSpec) *runtimev1.Home {

@@ -106,3 +106,14 @@ func TestTenantOutsideTheSystemNamespaceIsRefused(t *testing.T) {
 		t.Fatal("no error")
 	}
 }
+
+func TestAFailingSharedDiskIsReportedAndLeavesTheTenantReady(t *testing.T) {
+	failing := compose.False(steading.ConditionVolumesHealthy, steading.ReasonSharedDiskFailing, "the disk is full")
+	out, status := composed(t, composetest.Observed(t, Compose, compositeOf(t, &steading.Tenant{}), home, func(h *runtimev1.Home) {
+		h.SetConditions(xpv2.Available(), failing)
+	}))
+	conditions := xpv2.ConditionedStatus{Conditions: out.Conditions}
+	if c := conditions.GetCondition(failing.Type); c.Reason != failing.Reason || status.Message != failing.Message || !out.Ready {
+		t.Errorf("got %+v, the message %q and the readiness %t", c, status.Message, out.Ready)
+	}
+}

@@ -22,7 +22,7 @@ func AccountID(a *v1alpha1.Account) string {
 
 // InUse reports whether a user has signed in with the Account, and may still use it. The Account may be nil.
 func InUse(a *v1alpha1.Account, now time.Time) bool {
-	return usable(a, now) && !AwaitsEpoch(a) && (a.Spec.Invitation == nil || a.Status.AcceptedAt != nil)
+	return usable(a, now) && (a.Spec.Invitation == nil || a.Status.AcceptedAt != nil)
 }
 
 func usable(a *v1alpha1.Account, now time.Time) bool {
@@ -39,13 +39,11 @@ func Expiry(a *v1alpha1.Account) *metav1.Time {
 
 func reached(t *metav1.Time, now time.Time) bool { return t != nil && !now.Before(t.Time) }
 
-// Accepts reports whether a credential with the origin is valid. The origin is empty in a credential that v0.5.0 issued.
+// Accepts reports whether a credential with the origin is valid.
 func Accepts(a *v1alpha1.Account, origin string, now time.Time) bool {
 	switch {
 	case !usable(a, now):
 		return false
-	case origin == "":
-		return InUse(a, now) && a.Status.Epoch == ""
 	case origin == AccountID(a):
 		return InUse(a, now)
 	}
@@ -59,11 +57,6 @@ func AcceptsLink(a *v1alpha1.Account, id string, now time.Time) bool {
 	return link != nil && link.Type == v1alpha1.SessionLink && isOpen(link, now) && link.Parent != "" && Accepts(a, link.Parent, now)
 }
 
-// AcceptsUnlisted reports whether a session or link that v0.5.0 issued may be used for the first time since the upgrade.
-func AcceptsUnlisted(a *v1alpha1.Account, id string, now time.Time) bool {
-	return Accepts(a, "", now) && Find(&a.Status, id) == nil && !slices.Contains(a.Status.Ended, id)
-}
-
 // Sessions returns the valid sessions, oldest first and without links.
 func Sessions(a *v1alpha1.Account, now time.Time) []v1alpha1.AccountSession {
 	return slices.DeleteFunc(slices.Clone(a.Status.Sessions), func(s v1alpha1.AccountSession) bool {
@@ -75,9 +68,6 @@ func Sessions(a *v1alpha1.Account, now time.Time) []v1alpha1.AccountSession {
 func Origins(a *v1alpha1.Account, now time.Time) (origins []string) {
 	if InUse(a, now) {
 		origins = append(origins, AccountID(a))
-	}
-	if Accepts(a, "", now) {
-		origins = append(origins, ticket.LegacyOrigin(a.Spec.User))
 	}
 	for _, s := range Sessions(a, now) {
 		origins = append(origins, s.ID)

@@ -15,7 +15,7 @@ func accepted() *v1alpha1.Account {
 	return &v1alpha1.Account{Spec: v1alpha1.AccountSpec{Invitation: &v1alpha1.Invitation{}}, Status: v1alpha1.AccountStatus{AcceptedAt: new(metav1.Now())}}
 }
 
-func TestARevokedSessionOfV050NeverBecomesValidAgain(t *testing.T) {
+func TestARevokedSessionOfV050StaysInvalidAfterARollback(t *testing.T) {
 	a, now := accepted(), time.Now()
 	Add(&a.Status, v1alpha1.AccountSession{ID: "kept", Type: v1alpha1.SessionTerminal, Migrated: true}, now)
 	for i := range 2 * maxEnded {
@@ -23,7 +23,8 @@ func TestARevokedSessionOfV050NeverBecomesValidAgain(t *testing.T) {
 		Add(&a.Status, v1alpha1.AccountSession{ID: id, Type: v1alpha1.SessionTerminal, Migrated: true}, now)
 		Revoke(&a.Status, id, now)
 		Remove(&a.Status, id)
-		if AcceptsUnlisted(a, "0", now) || AcceptsUnlisted(a, id, now) || len(a.Status.Ended) > maxEnded {
+		recorded := a.Status.Epoch != "" || slices.Contains(a.Status.Ended, "0") && slices.Contains(a.Status.Ended, id)
+		if Accepts(a, id, now) || Accepts(a, "", now) || !recorded || len(a.Status.Ended) > maxEnded {
 			t.Fatalf("after %d sign-outs, the status is %+v", i+1, a.Status)
 		}
 	}
@@ -58,14 +59,5 @@ func TestAnUnusedOrVoidInvitationHasNoOrigins(t *testing.T) {
 		if origins := Origins(a, time.Now()); len(origins) > 0 {
 			t.Errorf("%s: %v", name, origins)
 		}
-	}
-}
-
-func TestANewEpochKeepsTheSessionsThatV050Rejects(t *testing.T) {
-	a := accepted()
-	RejectUnlisted(&a.Status, "signed-out")
-	RevokeAll(&a.Status)
-	if !slices.Contains(a.Status.Ended, "signed-out") {
-		t.Errorf("status.ended is %v", a.Status.Ended)
 	}
 }

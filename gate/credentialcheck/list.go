@@ -84,41 +84,31 @@ func Revoke(status *v1alpha1.AccountStatus, id string, now time.Time) {
 		Remove(status, id)
 	default:
 		s.RevokedAt = new(metav1.NewTime(now))
-		if s.Migrated {
-			RejectUnlisted(status, id) // Do this now: in an upgrade or rollback, v0.5.0 reads only status.ended.
-		}
 	}
 }
 
-// Remove removes an entry from status.sessions. If v0.5.0 issued the session, Remove also ensures that it cannot be added to the list
-// again.
+// Remove removes an entry from status.sessions.
 func Remove(status *v1alpha1.AccountStatus, id string) {
 	if s := Find(status, id); s != nil && s.Migrated {
-		RejectUnlisted(status, id)
+		recordEnded(status, id)
 	}
 	status.Sessions = slices.DeleteFunc(status.Sessions, func(s v1alpha1.AccountSession) bool { return s.ID == id })
 }
 
-// RejectUnlisted makes [AcceptsUnlisted] false for an ID, by adding the ID to status.ended. If status.ended is full, it starts a new epoch
-// instead, which rejects all unlisted IDs. Dropping an entry to make room would make that entry's session valid again.
-func RejectUnlisted(status *v1alpha1.AccountStatus, id string) {
+// recordEnded keeps a session of v0.5.0 invalid after a rollback to v0.10.0, which accepts such a session unless it is in status.ended or
+// the Account has an epoch. Remove it in v0.12.0.
+func recordEnded(status *v1alpha1.AccountStatus, id string) {
 	switch {
 	case status.Epoch != "", slices.Contains(status.Ended, id):
 	case len(status.Ended) >= maxEnded:
-		NewEpoch(status)
+		status.Epoch = rand.Text()
 	default:
 		status.Ended = append(status.Ended, id)
 	}
 }
 
-// RevokeAll revokes every credential of an Account, except its invitation.
+// RevokeAll revokes every credential of an Account, except its invitation. The new epoch revokes the credentials that name no session.
 func RevokeAll(status *v1alpha1.AccountStatus) {
 	status.Sessions = nil // The new epoch closes all connections, so the entries are not needed for that.
-	NewEpoch(status)
-}
-
-// NewEpoch sets a new epoch. This revokes the credentials that name no session, including all unlisted credentials that v0.5.0 issued.
-// NewEpoch keeps status.ended, because after a rollback, v0.5.0 rejects only the sessions in that list.
-func NewEpoch(status *v1alpha1.AccountStatus) {
 	status.Epoch = rand.Text()
 }

@@ -7,7 +7,6 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login/session"
@@ -39,7 +38,7 @@ func (l *Login) handleMCP(mux *http.ServeMux, handle func(string, http.HandlerFu
 func (l *Login) printableToken(ctx context.Context, q signinproto.Request, a *signinproto.Answer) error {
 	s, err := l.sealer.Open(ctx, inTerminal, q.Session)
 	if err == nil {
-		err = l.check(ctx, s, v1alpha1.SessionTerminal)
+		err = l.check(ctx, s)
 	}
 	if err == nil {
 		a.Agent, err = l.agents.PrintableToken(ctx, s, q.Agent)

@@ -10,7 +10,6 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login/session"
@@ -48,6 +47,12 @@ func (l *Login) Of(r *http.Request) (Person, error) {
 	return Person{Name: s.User, Groups: s.Groups, Session: s.ID, session: s}, err
 }
 
+// IsListed reports whether a Tenant lists a user or one of the user's groups.
+func (l *Login) IsListed(p Person) bool {
+	tenants, _ := l.platform.Tenants(p.Name, p.Groups)
+	return len(tenants) > 0
+}
+
 func (l *Login) sessionOf(r *http.Request) (session.Session, error) {
 	cookie, err := r.Cookie(l.cookies.Name(sessionCookie))
 	if err != nil || l.o.APIServer == nil {
@@ -70,7 +75,7 @@ func (l *Login) checkCookie(ctx context.Context, s session.Session) error {
 	if !s.Invited() && s.Left() <= 0 {
 		return session.ErrEnded
 	}
-	return l.check(ctx, s, v1alpha1.SessionBrowser)
+	return l.check(ctx, s)
 }
 
 // Source returns a source of API tokens for a user, which works as long as the session is valid.

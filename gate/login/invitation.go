@@ -22,7 +22,7 @@ const (
 	errUnknown signinproto.RefusedError = "this invitation is incomplete or was revoked: copy the whole link, or ask the platform's operator for a new one"
 	errUsed    signinproto.RefusedError = "this invitation was used before: if you did not use it, contact the platform's operator"
 	errForCI   signinproto.RefusedError = "this invitation is for CI, and cannot be used in a browser"
-	errOldLink signinproto.RefusedError = "this link has expired or was used before: run kubectl steading login --link to get a new link"
+	errOldLink signinproto.RefusedError = "this link has expired or was used before: to get a new link, select \"Add device\" in the web UI, or run kubectl steading login --link"
 )
 
 // invitation returns the Account that a code belongs to, and an error if the code cannot be used.
@@ -110,11 +110,16 @@ func asOldLink(err error) error {
 // showInvitation asks for confirmation before it signs a browser in, so that following a link cannot sign a user in as someone else.
 func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 	o, err := l.offer(r.Context(), r.URL.Query())
-	if s, signedOut := l.sessionOf(r); signedOut == nil && err != nil && s.User == o.user {
+	switch s, signedOut := l.sessionOf(r); {
+	case err == nil:
+	case signedOut == nil && s.User == o.user:
 		errorpage.Redirect(w, "/") // Already signed in: users often reopen the link that they were sent.
 		return
-	}
-	if err != nil {
+	case signedOut == nil && session.Refused(err):
+		l.signIns.refused.Inc()
+		unusableLink(s.User, err).Write(w, r)
+		return
+	default:
 		l.fail(w, r, "", err)
 		return
 	}

@@ -44,7 +44,7 @@ func checkLink(s session.Session, a *v1alpha1.Account) error {
 	if err := s.CheckBinding(a); err != nil {
 		return err
 	}
-	if s.Left() <= 0 || !credentialcheck.AcceptsLink(a, s.ID, time.Now()) && !s.IsUnlistedIn(a) {
+	if s.Left() <= 0 || !credentialcheck.AcceptsLink(a, s.ID, time.Now()) {
 		return session.ErrEnded
 	}
 	return nil
@@ -56,9 +56,6 @@ func (l *Login) redeemLink(ctx context.Context, link session.Session, t v1alpha1
 	return s, l.store.Record(ctx, s, func(a *v1alpha1.Account) error {
 		if err := checkLink(link, a); err != nil {
 			return err
-		}
-		if link.Listed == 0 {
-			credentialcheck.RejectUnlisted(&a.Status, link.ID)
 		}
 		credentialcheck.Revoke(&a.Status, link.ID, time.Now())
 		credentialcheck.Add(&a.Status, l.entryOf(a, s, t), time.Now())

@@ -12,28 +12,12 @@ import (
 	"github.com/steading-dev/steading/gate/signinproto"
 )
 
-// check returns an error if the Account no longer accepts a session. A session that v0.5.0 issued is not listed in the Account, so check
-// adds it on its first use.
-func (l *Login) check(ctx context.Context, s session.Session, t v1alpha1.SessionType) error {
+// check returns an error unless the Account accepts a session.
+func (l *Login) check(ctx context.Context, s session.Session) error {
 	if s.Account == "" {
 		return nil
 	}
-	if a := l.platform.Account(s.User); s.IsUnlistedIn(a) {
-		return l.migrate(ctx, s, t)
-	}
 	return l.store.Verify(ctx, s, s.CheckIn)
-}
-
-func (l *Login) migrate(ctx context.Context, s session.Session, t v1alpha1.SessionType) error {
-	return l.store.Record(ctx, s, func(a *v1alpha1.Account) error {
-		if !s.IsUnlistedIn(a) { // Another replica has already migrated the session.
-			return s.CheckIn(a)
-		}
-		entry := l.entryOf(a, s, t)
-		entry.Migrated = true
-		credentialcheck.Add(&a.Status, entry, time.Now())
-		return nil
-	})
 }
 
 // entryOf returns the entry for a session in the Account's status.
@@ -61,9 +45,6 @@ func (l *Login) addToAccount(ctx context.Context, s *session.Session, t v1alpha1
 	}
 	s.Listed = time.Now().Unix()
 	return l.store.Record(ctx, *s, func(a *v1alpha1.Account) error {
-		if s.Invited() && a.Status.AcceptedAt == nil && a.Status.Epoch == "" {
-			credentialcheck.NewEpoch(&a.Status)
-		}
 		credentialcheck.Add(&a.Status, l.entryOf(a, *s, t), time.Now())
 		return nil
 	})

@@ -140,10 +140,12 @@ func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 		invalidReturnURL.Write(w, r)
 		return
 	}
-	another := query.Has(httpproto.ParamAgain) && l.o.Provider.Issuer != ""
+	another := query.Has(httpproto.ParamAgain)
 	switch s, err := l.sessionOf(r); {
 	case err != nil && !session.Refused(err):
 		l.fail(w, r, a.retry(), err)
+	case err == nil && another && l.o.Provider.Issuer == "":
+		noOtherAccount(s.User).Write(w, r)
 	case err == nil && s.Invited() && !another:
 		l.redirectWithTicket(w, r, a, s.Visitor, s.ID)
 	default:

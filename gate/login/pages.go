@@ -10,7 +10,7 @@ import (
 
 var nothingHere = errorpage.Page{
 	Status: http.StatusNotFound, Tone: errorpage.Locked, Title: "This is the platform's login service",
-	Text: "Open the URL of an environment. You are redirected here if you need to sign in.",
+	Text: "This platform has no hosted web UI. Open the URL of an environment. You are redirected here if you need to sign in.",
 }
 
 var invalidReturnURL = errorpage.Page{
@@ -34,6 +34,24 @@ var notInvited = errorpage.Page{
 		"and open that link in this browser. Otherwise, ask the platform's operator for an invitation. " +
 		"If you use a kubeconfig instead of an invitation, run \"kubectl steading open\" to get a sign-in link for an environment.",
 	Advice: "If you accepted your invitation in a terminal, this command prints a link for the browser:", Command: "kubectl steading login --link",
+}
+
+// noOtherAccount returns the page for a user who wants to change accounts on a platform without an identity provider.
+func noOtherAccount(user string) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusOK, Tone: errorpage.Locked, Title: "You are signed in as " + user,
+		Text: "On this platform, users sign in by invitation. To use another account, open its invitation in this browser. " +
+			"If that account is signed in on another device, select \"Add device\" in the web UI there, and open that link in this browser.",
+		Link: errorpage.Link{Label: "Go to the web UI", URL: "/"},
+	}
+}
+
+// unusableLink returns the page for a signed-in user who opens an invitation or a link that is refused.
+func unusableLink(user string, refusal error) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This link cannot be used",
+		Text: "The link was refused: " + refusal.Error() + ". You are still signed in as " + user + ".", Link: errorpage.Link{Label: "Go to the web UI", URL: "/"},
+	}
 }
 
 // fail shows a page that explains why a sign-in has failed. Unless retry is empty, the page has a button that links to that URL. Causes

@@ -10,7 +10,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/login/session"
 	"github.com/steading-dev/steading/gate/signinproto"
 	"github.com/steading-dev/steading/gate/ticket"
@@ -115,15 +114,7 @@ func (l *Login) bind(ctx context.Context, s *session.Session) error {
 		return errTaken
 	}
 	s.Account = session.BindingOf(a)
-	if !credentialcheck.AwaitsEpoch(a) {
-		return nil
-	}
-	// Set the missing epoch here. The Account was recovered from a recovery kit, or its first sign-in was interrupted. provider-runtime
-	// would set the epoch when it issues a token, but a sign-in for an environment's URL requests no token.
-	return l.store.Record(ctx, *s, func(a *v1alpha1.Account) error {
-		credentialcheck.EnsureEpoch(a)
-		return nil
-	})
+	return nil
 }
 
 // renew revalidates a session with the OIDC provider if that is due.

@@ -22,7 +22,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login/session"
 	"github.com/steading-dev/steading/gate/route"
@@ -239,17 +238,6 @@ func TestUserNameStaysBoundToItsFirstIdentity(t *testing.T) {
 	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "belongs to an invitation, or to another account")
 }
 
-func TestURLSignInActivatesARecoveredAccount(t *testing.T) {
-	w := newWorld(t, asIs)
-	w.submit(w.begin("https://"+host, browser))
-	recovered := &v1alpha1.Account{Spec: w.team.accounts[jane].Spec}
-	credentialcheck.RequireEpoch(recovered)
-	w.team.accounts[jane] = recovered
-	if a := w.submit(w.begin("https://"+host, browser)); a.to == "" || !credentialcheck.InUse(w.team.Account(jane), time.Now()) {
-		t.Errorf("the sign-in ends with %+v, and the status is %+v", a, recovered.Status)
-	}
-}
-
 func TestUserWithoutATenantGetsATicketButNoAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.users["jane"] = []string{"private"}
@@ -338,6 +326,10 @@ func TestInvitedBrowserOpensURLsAndSignsInTheCLI(t *testing.T) {
 	if p, err := ticket.Verify(signed, ed25519.PublicKey(key[ed25519.SeedSize:])); err != nil || p.User != ada {
 		t.Errorf("the ticket is %+v: %v", p, err)
 	}
+
+	again := url.Values{httpproto.ParamReturn: {"https://" + host}, httpproto.ParamBrowser: {browser}, httpproto.ParamAgain: {"true"}}
+	w.want(w.get(w.login+httpproto.StartPath+"?"+again.Encode()), "To use another account, open its invitation")
+	w.want(w.get(signinproto.InvitationLink(w.login, "unknown")), "You are still signed in as "+ada)
 
 	code := w.code()
 	w.ask(signinproto.BeginPath, signinproto.Request{Code: code.Code, Verifier: oauth2.GenerateVerifier()}, "for another terminal")

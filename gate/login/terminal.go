@@ -180,7 +180,7 @@ func (l *Login) token(ctx context.Context, q signinproto.Request, a *signinproto
 	if err != nil {
 		return err
 	}
-	if err := l.check(ctx, s, v1alpha1.SessionTerminal); err != nil {
+	if err := l.check(ctx, s); err != nil {
 		return err
 	}
 	s, failed := l.renew(ctx, s)
@@ -195,7 +195,7 @@ func (l *Login) token(ctx context.Context, q signinproto.Request, a *signinproto
 func (l *Login) browserLink(ctx context.Context, q signinproto.Request, a *signinproto.Answer) error {
 	s, err := l.sealer.Open(ctx, inTerminal, q.Session)
 	if err == nil {
-		err = l.check(ctx, s, v1alpha1.SessionTerminal)
+		err = l.check(ctx, s)
 	}
 	if err == nil {
 		a.Link, err = l.link(ctx, s)

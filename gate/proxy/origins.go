@@ -26,22 +26,13 @@ func (g *Gate) SetOrigins(origins route.Origins) {
 
 // checkOrigin returns [ticket.ErrRevoked] if the session or the Account that a credential depends on is no longer valid.
 func (g *Gate) checkOrigin(p *ticket.Pass) error {
-	var (
-		origins route.Origins
-		valid   bool
-	)
+	var origins route.Origins
 	if known := g.origins.Load(); known != nil {
 		origins = *known
 	}
-	switch {
-	case p.OriginID != "":
-		valid = origins.Has(p.OriginID) || time.Since(time.Unix(p.IssuedAt, 0)).Abs() < originGrace
-	case p.IssuedAt == 0 && strings.HasPrefix(p.User, names.AccountPrefix):
-		// This credential was issued by v0.5.0. Also accept it while there is no set of origins: during the upgrade from v0.5.0, the gate
-		// may start before the set is written.
-		valid = origins == nil || origins.Has(ticket.LegacyOrigin(p.User))
-	default:
-		valid = true
+	valid := origins.Has(p.OriginID) || time.Since(time.Unix(p.IssuedAt, 0)).Abs() < originGrace
+	if p.OriginID == "" { // Reject the credentials that v0.5.0 issued to users with an Account, because they cannot be revoked.
+		valid = p.IssuedAt != 0 || !strings.HasPrefix(p.User, names.AccountPrefix)
 	}
 	if !valid {
 		return ticket.ErrRevoked

@@ -32,8 +32,7 @@ func TestPassIsValidatedAgainstTheListedOrigins(t *testing.T) {
 		"from the future":            {"login:ada", ticket.Origin{OriginID: "a", IssuedAt: now + 3600}, originsWith(), false},
 		"no Account":                 {"login:ada", ticket.Origin{IssuedAt: earlier}, originsWith(), true},
 		"v0.5.0, with a certificate": {"jane", ticket.Origin{}, originsWith(), true},
-		"v0.5.0, before the list":    {"login:ada", ticket.Origin{}, nil, true},
-		"v0.5.0, revoked":            {"login:ada", ticket.Origin{}, originsWith(ticket.LegacyOrigin("login:ben")), false},
+		"v0.5.0, with an Account":    {"login:ada", ticket.Origin{}, nil, false},
 	} {
 		g := New(Options{})
 		g.SetOrigins(tc.origins)

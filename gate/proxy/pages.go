@@ -5,9 +5,12 @@ import (
 	"net/http"
 	"net/url"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 var unknownHost = errorpage.Page{
@@ -23,6 +26,18 @@ var crossOriginRejected = errorpage.Page{
 var needsTLS = errorpage.Page{
 	Status: http.StatusServiceUnavailable, Tone: errorpage.Broken, Title: "Sign-in needs https",
 	Text: "This request came without TLS. If https does not work for this URL, ask the platform's operator for a certificate.",
+}
+
+// remedies words each action for a visitor, who may be unable to take it.
+var remedies = map[claimstatus.Action]string{
+	claimstatus.ActionWait:         "The platform keeps trying to start the environment.",
+	claimstatus.ActionFreeQuota:    "The environment starts when another environment of its tenant stops.",
+	claimstatus.ActionEdit:         "The environment may need a change before it can start.",
+	claimstatus.ActionFollowAdvice: "The environment needs its owners' attention before it can start.",
+}
+
+func remedyFor(reason xpv2.ConditionReason) string {
+	return remedies[claimstatus.ActionFor(reason, reason == "" || claimstatus.Of(reason).Plugin == claimstatus.Wait)]
 }
 
 func restoring() errorpage.Page {
@@ -51,6 +66,7 @@ func stopped(r *routeSnapshot) errorpage.Page {
 	return errorpage.Page{
 		Status: http.StatusServiceUnavailable, Tone: errorpage.Paused, Title: r.Environment + " is stopped", Detail: r.Message,
 		Text: "Opening this URL does not start the environment.", Advice: "Its owners can start it with:", Command: r.command("start"),
+		Link: r.webUILink("Start it in the web UI"),
 	}
 }
 
@@ -70,13 +86,21 @@ func (v *visit) waiting() errorpage.Page {
 	case route.Starting:
 		p.Step = 2
 	case route.Running:
+		if r.Message != "" {
+			p.Tone, p.Title = errorpage.Paused, r.Environment+" is not responding"
+			p.Text = "Your page appears here as soon as the app responds."
+			p.Advice, p.Command = "Its owners can get details with:", r.command("why")
+			p.Link = r.webUILink("See why in the web UI")
+			break
+		}
 		p.Step, p.Title = 3, r.Environment+" is not responding yet"
 		p.Text = "The environment is running, but nothing accepts connections on this service's port. Your page appears as soon as the app responds."
 		p.Advice, p.Command = "A server has to listen on 0.0.0.0, not only on 127.0.0.1. The environment's owners can get details with:", r.command("status")
 	case route.Blocked:
 		p.Tone, p.Title = errorpage.Paused, r.Environment+" cannot start now"
-		p.Text = "Your page appears here as soon as the environment has started."
-		p.Advice, p.Command = "The environment's owners can get details with:", r.command("why")
+		p.Text = remedyFor(xpv2.ConditionReason(r.Reason)) + " Your page appears here as soon as it has started."
+		p.Advice, p.Command = "Its owners can get details with:", r.command("why")
+		p.Link = r.webUILink("See why in the web UI")
 	default:
 		p = stopped(r)
 		p.Watch = watch
@@ -140,6 +164,14 @@ func (v *visit) signInLink(label string, query url.Values) errorpage.Link {
 		return errorpage.Link{}
 	}
 	return errorpage.Link{Label: label, URL: (&url.URL{Path: httpproto.SignInPath, RawQuery: query.Encode()}).String()}
+}
+
+// webUILink returns a link to the environment's page in the hosted web UI, or no link if the route names no login service.
+func (r *routeSnapshot) webUILink(label string) errorpage.Link {
+	if r.Login == "" {
+		return errorpage.Link{}
+	}
+	return errorpage.Link{Label: label, URL: r.Login + "/environments/" + r.Tenant + "/" + r.Environment}
 }
 
 func (r *routeSnapshot) command(verb string) string {

@@ -77,12 +77,24 @@ func TestHeldRequestsFailWithTheCause(t *testing.T) {
 	_, port, _ := net.SplitHostPort(w.backend)
 	w.set(func(r *route.Route) { r.Hosts[0].Backends = []string{"localhost:" + port} }) // The gate does not resolve hostnames.
 	w.get(web, "/", w.token()).want(http.StatusServiceUnavailable, "not ready yet")
+	w.get(web, "/", w.token(), browser).want(http.StatusServiceUnavailable, "listen on 0.0.0.0")
+	w.set(func(r *route.Route) {
+		r.Hosts[0].Backends, r.Message = []string{"localhost:" + port}, "A container keeps crashing."
+	})
+	w.get(web, "/", w.token(), browser).want(http.StatusServiceUnavailable, "A container keeps crashing.")
+	w.get(web, "/", w.token(), browser).want(http.StatusServiceUnavailable, "kubectl steading why")
 	w.set(func(r *route.Route) { r.State, r.Message = route.Stopped, "it has expired" })
 	w.get(web, "/", w.token()).want(http.StatusServiceUnavailable, "it has expired")
 	w.wantUntouched()
 	w.set(func(r *route.Route) { r.State, r.Message = route.Blocked, "the quota is <b>full" })
 	w.get(web, "/", w.token()).want(http.StatusServiceUnavailable, "the quota is <b>full")
 	w.get(web, "/", w.token(), browser).want(http.StatusServiceUnavailable, "the quota is &lt;b&gt;full")
+	for reason, remedy := range map[string]string{
+		"WaitingForRoom": "another environment of its tenant stops", "ContainerCrashing": "may need a change", "": "keeps trying",
+	} {
+		w.set(func(r *route.Route) { r.State, r.Reason = route.Blocked, reason })
+		w.get(web, "/", w.token(), browser).want(http.StatusServiceUnavailable, remedy)
+	}
 }
 
 func TestTooManyHeldRequestsAreRefusedAtOnce(t *testing.T) {

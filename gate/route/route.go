@@ -51,8 +51,11 @@ type Route struct {
 	Login string `json:"login,omitempty"`
 
 	State State `json:"state"`
-	// Message describes the progress, or why the environment does not start. Every admitted visitor can read it.
+	// Message describes the progress, or why the environment does not start. In the state [Running], it is set only for a failure.
+	// Every admitted visitor can read it.
 	Message string `json:"message,omitempty"`
+	// Reason is the reason of a condition, or the state of the schedule, that makes the state [Blocked].
+	Reason string `json:"reason,omitempty"`
 	// Restore names a restore in progress. While it is set, every request gets 503.
 	Restore string `json:"restore,omitempty"`
 	// ReportSeconds is the minimum interval between two writes of [AnnotationUsed]. Zero disables them.

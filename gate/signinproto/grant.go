@@ -23,8 +23,7 @@ type Grant struct {
 	// Impersonates is true for the token of a ServiceAccount that may impersonate the user and the groups. Otherwise the token is the
 	// identity provider's own.
 	Impersonates bool `json:"impersonates,omitempty"`
-	// Session is the ID under which the user's Account lists the session. It is empty if there is no Account, and with a login service of
-	// v0.5.0.
+	// Session is the ID under which the user's Account lists the session. It is empty if there is no Account.
 	Session string `json:"session,omitempty"`
 	// Seconds is the token's remaining lifetime. It is not an absolute time, because a laptop's clock may be wrong.
 	Seconds int `json:"seconds"`

@@ -56,12 +56,9 @@ type Visitor struct {
 type Origin struct {
 	// OriginID is the ID of a session or of an Account. It is empty for a user without an Account.
 	OriginID string `json:"sid,omitempty"`
-	// IssuedAt is when the issuer checked OriginID. It is zero in a credential that v0.5.0 issued.
+	// IssuedAt is when the issuer checked OriginID.
 	IssuedAt int64 `json:"iat,omitempty"`
 }
-
-// LegacyOrigin returns the origin that a gate assumes for a credential that v0.5.0 issued to a user with an Account.
-func LegacyOrigin(user string) string { return Digest("v0.5.0 " + user) }
 
 // A Pass is a credential that admits a visitor to one environment. Times are seconds since 1970.
 type Pass struct {

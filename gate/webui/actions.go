@@ -12,6 +12,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/containerexec"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
 )
@@ -57,6 +58,11 @@ func switchTo(to power.Change) func(context.Context, *client.Client, *steading.E
 		if err := to.Check(e); err != nil {
 			return err
 		}
+		if to.State == steading.StateStopped || to.Restart {
+			if err := containerexec.SaveKeys(ctx, c, e, nil); err != nil {
+				return err
+			}
+		}
 		var services power.Switches
 		if to.State == steading.StateRunning && to.Awake == 0 {
 			services = power.StartingAll(e)
@@ -76,16 +82,31 @@ func actionsFor(e *steading.Environment) []*action {
 		return nil
 	}
 	all := []*action{stop, restart}
-	if e.Spec.State == steading.StateStopped || power.Asleep(e) {
+	blocked := e.Status.Schedule.Is(steading.ScheduleWaitingForRoom)
+	switch {
+	case e.Spec.State == steading.StateStopped, power.Asleep(e):
 		all = []*action{start}
+	case blocked:
+		all = []*action{stop}
 	}
-	if e.Spec.State == steading.StateRunning && e.Status.Schedule != nil {
+	if e.Spec.State == steading.StateRunning && !blocked && maySleep(e) {
 		all = append(all, awake)
 	}
-	if e.Spec.Builder != nil {
+	if e.Spec.Builder != nil || !wasDeployed(e) {
 		return all
 	}
 	return append(all, backUp)
+}
+
+// maySleep reports whether working hours or an idle timeout can stop an environment. An expiry date alone also gives it a schedule.
+func maySleep(e *steading.Environment) bool {
+	s := e.Status.Schedule
+	return s != nil && (s.StopAfterIdle != "" || len(e.Spec.Hours) > 0 || power.Asleep(e) || s.ExpiresAt == nil)
+}
+
+// wasDeployed reports whether an environment has ever been deployed. Before that, a backup would fail.
+func wasDeployed(e *steading.Environment) bool {
+	return e.Status.Power != "" || e.Status.DeployedVersion != ""
 }
 
 // mayChange returns the result of [checkWork] if the page of a claim can have buttons.

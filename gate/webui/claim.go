@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/draft"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/datagaps"
 )
 
 // A kind describes a kind of claim, which has its own section in the web UI.
@@ -53,7 +54,7 @@ func (k *kind) Path() string { return "/" + k.resource.Resource }
 
 // A claim holds the fields of a claim that lists show. It is immutable.
 type claim struct {
-	// Summary has the state of health.
+	// Summary has the state of [trace.Explain].
 	trace.Summary
 	// Path is the URL path of the claim's page.
 	Path string
@@ -65,12 +66,19 @@ type claim struct {
 	// Workspace is set only for environments.
 	Workspace *workspace
 
-	health trace.Health
+	// cause is nil unless the claim is waiting or failing. Lists then show note.
+	cause *trace.Cause
+	note  string
 
 	builder, draft, deleting bool
+	// started is true for an admitted environment that is not stopped, and so uses CPU and memory of the quota, whatever its phase.
+	started bool
 	// size is an environment's granted size, and perPerson is a tenant's quota per user. Both may be nil.
 	size      *steading.Resources
 	perPerson *steading.PersonQuota
+	// owners and perEnvironment are set only for tenants.
+	owners         []steading.Subject
+	perEnvironment *steading.Resources
 	// subjects holds user and group names: a tenant's owners and team, or an environment's spec.sharedWith.
 	subjects []string
 }
@@ -86,21 +94,31 @@ func (k *kind) decode(raw []byte) *claim {
 		object.SetName(known.Name)
 	}
 	summary := trace.Summarize(object)
-	c := &claim{Summary: summary, health: trace.HealthOf(object)}
+	c, health := &claim{Summary: summary, note: noteOf(object, summary.Message)}, trace.Explain(object)
 	if err != nil {
 		c.Phase = "Unreadable"
-		c.health = trace.Health{State: trace.Broken, Message: "this version of kubectl steading cannot read this object: " + err.Error()}
+		cause := &trace.Cause{State: trace.Broken, Message: "this version of kubectl steading cannot read this object: " + err.Error()}
+		health = trace.Health{State: trace.Broken, Cause: cause}
 	}
-	c.State = c.health.State
+	c.State = health.State
+	c.cause = health.Cause
+	if c.cause != nil {
+		c.cause.Message = trace.InUserTerms(object, c.cause.Message)
+		c.cause.Path = nil // Lists do not show the path, and every claim stays in memory.
+	}
 	c.Path = path.Join(k.Path(), c.Tenant, c.Name)
 	switch o := object.(type) {
 	case *steading.Environment:
 		c.Workspace = newWorkspace(o, summary)
 		c.Version = versionOf(o)
+		if datagaps.Of(o) != "" {
+			c.note = "the copied data is incomplete"
+		}
 		c.builder = o.Spec.Builder != nil
 		c.draft = draft.Is(o)
 		c.deleting = o.DeletionTimestamp != nil
 		c.size = o.Status.Caps
+		c.started = c.size != nil && o.Status.Power != steading.PowerStopped && summary.State != trace.Off
 		for _, colleague := range o.Spec.SharedWith {
 			c.subjects = append(c.subjects, colleague.Name)
 		}
@@ -117,7 +135,7 @@ func (k *kind) decode(raw []byte) *claim {
 		}
 	case *steading.Tenant:
 		c.Path, c.About, c.Quota = path.Join(k.Path(), c.Name), o.Spec.DisplayName, trace.TenantQuota(o)
-		c.perPerson = o.Spec.Quota.PerPerson
+		c.perPerson, c.perEnvironment, c.owners = o.Spec.Quota.PerPerson, o.Spec.Quota.WithDefaults().PerEnvironment, o.Spec.Owners
 		for _, s := range slices.Concat(o.Spec.Owners, o.Spec.Team()) {
 			c.subjects = append(c.subjects, s.Name)
 		}
@@ -126,7 +144,17 @@ func (k *kind) decode(raw []byte) *claim {
 }
 
 // Note returns the message that lists show for the claim.
-func (c *claim) Note() string { return describe(c.health, c.Summary) }
+func (c *claim) Note() string {
+	if c.cause == nil {
+		return c.note
+	}
+	return c.cause.Headline()
+}
+
+// needsAttention reports whether the claim is failing, or waits for something that may not happen by itself.
+func (c *claim) needsAttention() bool {
+	return c.cause != nil && (c.State == trace.Broken || !c.cause.IsOrdinaryWait())
+}
 
 // versionOf returns the runtime's version or image, or else the images of the services.
 func versionOf(e *steading.Environment) string {
@@ -164,6 +192,15 @@ func (c *claim) mentions(words []string) bool {
 	if len(words) == 0 {
 		return true
 	}
-	text := strings.ToLower(strings.Join([]string{c.Tenant + "/" + c.Name, c.Person, c.Phase, c.About, c.Version, c.Note(), c.Workspace.previewText()}, " "))
+	var power steading.Power
+	if c.started {
+		power = steading.PowerRunning
+	}
+	return containAll(words, c.Tenant+"/"+c.Name, c.Person, c.Phase, string(power), c.About, c.Version, c.Note(), c.Workspace.previewText())
+}
+
+// containAll reports whether each of the lower-case words occurs in one of the texts.
+func containAll(words []string, texts ...string) bool {
+	text := strings.ToLower(strings.Join(texts, " "))
 	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 }

@@ -16,7 +16,7 @@ var errReadOnly = errors.New("your role in this tenant does not allow changes: a
 
 // schemaTerms replaces field paths with the labels of the forms, and removes the type that the API server prints in place of a value.
 var schemaTerms = strings.NewReplacer(
-	"spec.runtime.image:", "image:", "spec.repository.url:", "repository:", "spec.size:", "size:",
+	"spec.runtime.image:", "image:", "spec.repository.url:", "repository:", "spec.repository:", "repository:", "spec.size:", "size:",
 	` Invalid value: "string":`, "", ` Invalid value: "object":`, "",
 )
 
@@ -24,7 +24,9 @@ var schemaTerms = strings.NewReplacer(
 var createTerms = strings.NewReplacer(
 	"spec.size.cpu", "the CPU cores", "spec.size.memory", "the memory", "spec.size.storage", "the storage", "spec.runtime.image", "the image",
 	"set secretRef to a Secret with ssh-privatekey and known_hosts", "enter the HTTPS URL of a public repository instead",
+	" or git@git.example.com:acme/shop.git", "",
 	"and put a token into the Secret named by secretRef", "because this form can clone only a public repository",
+	"a password belongs in the Secret named by secretRef", "this form can clone only a public repository",
 )
 
 // explain returns an error message for users. It strips the API server's prefix from the message of a policy or a schema, and replaces an

@@ -39,6 +39,8 @@ func (f filter) query() string {
 	return "?" + query.Encode()
 }
 
+func (f filter) words() []string { return strings.Fields(strings.ToLower(f.Text)) }
+
 // WithState returns the URL of the first page, filtered by another state.
 func (f filter) WithState(state trace.State) string {
 	return filter{Text: f.Text, Tenant: f.Tenant, State: state}.query()
@@ -61,7 +63,7 @@ type list struct {
 }
 
 func (f filter) apply(all []*claim) *list {
-	words := strings.Fields(strings.ToLower(f.Text))
+	words := f.words()
 	found := slices.DeleteFunc(slices.Clone(all), func(c *claim) bool {
 		return f.Tenant != "" && c.Tenant != f.Tenant || !c.mentions(words)
 	})

@@ -52,6 +52,8 @@ type form struct {
 	values url.Values
 	// member is true if the tenant's quota per user applies.
 	member bool
+	// largest is the tenant's limit for one environment. It may be nil.
+	largest *steading.Resources
 }
 
 // Value returns the input of a field.
@@ -132,6 +134,7 @@ func (s *server) chooseTenant(ctx context.Context, f *form, requested string) er
 	if tenant == nil || now.audience.isViewerIn(f.Tenant) {
 		return cmp.Or(now.problem, errReadOnly)
 	}
+	f.largest = tenant.perEnvironment
 	f.member = tenant.perPerson != nil && s.caller.InTeam(ctx, names.TenantNamespace(f.Tenant))
 	return nil
 }

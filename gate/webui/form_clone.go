@@ -27,7 +27,13 @@ func listCloneSources(ctx context.Context, c *client.Client, f *form) error {
 	if err != nil {
 		return err
 	}
-	if hasData(e) && acceptsBackups(e) && checkWork(ctx, c, e) == nil {
+	if e.UID == "" && len(usable) > 0 {
+		usable = restorable(ctx, c, e.Namespace, usable)
+		if len(usable) == 0 {
+			return fmt.Errorf("environment %s was deleted, and its backups belong to another user: ask that user or an owner of the tenant to restore it", e.Name)
+		}
+	}
+	if hasData(e) && wasDeployed(e) && acceptsBackups(e) && checkWork(ctx, c, e) == nil {
 		f.Sources = []backupRow{{}}
 	}
 	f.Sources = append(f.Sources, newBackupList(usable).Newest...)

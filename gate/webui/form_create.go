@@ -28,9 +28,23 @@ var createForm = &formKind{Name: "create", Label: "Create", Busy: "Creating…",
 // suggestSize fills in a small size, because a claim without a size gets the tenant's largest.
 func suggestSize(_ context.Context, _ *client.Client, f *form) error {
 	if len(f.values) == 0 {
-		f.values = url.Values{"cpu": {"1"}, "memory": {"1"}, "storage": {"5"}}
+		const gibibyte = 1 << 30
+		largest := cmp.Or(f.largest, &steading.Resources{})
+		f.values = url.Values{
+			"cpu":     {amountWithin(1, largest.CPU, 1)},
+			"memory":  {amountWithin(1, largest.Memory, gibibyte)},
+			"storage": {amountWithin(5, largest.Storage, gibibyte)},
+		}
 	}
 	return nil
+}
+
+// amountWithin returns the input for an amount of units, lowered to the limit unless the limit is zero.
+func amountWithin(amount float64, limit resource.Quantity, unit int64) string {
+	if !limit.IsZero() {
+		amount = min(amount, float64(limit.MilliValue()/unit)/1000) // The form accepts three decimal places.
+	}
+	return strconv.FormatFloat(amount, 'f', -1, 64)
 }
 
 func submitCreate(ctx context.Context, c *client.Client, f *form) (string, error) {

@@ -3,11 +3,15 @@ package webui
 import (
 	"context"
 	"fmt"
+	"slices"
+
+	rbacv1 "k8s.io/api/rbac/v1"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/gitops"
 )
 
 var deleteForm = &formKind{Name: "delete", Label: "Delete", Busy: "Deleting…", load: checkDelete, submit: submitDelete}
@@ -16,6 +20,29 @@ var deleteForm = &formKind{Name: "delete", Label: "Delete", Busy: "Deleting…",
 func checkDelete(ctx context.Context, c *client.Client, f *form) error {
 	f.Awaited = awaitedBackups(ctx, c, f.Environment)
 	return c.DeleteEnvironment(ctx, f.Environment, client.DeleteOptions{DryRun: client.DryRunServer})
+}
+
+// deletionObstacle returns why a user who may work in an environment cannot delete it, or "". It only selects what the page offers.
+func (s snapshot) deletionObstacle(e *steading.Environment) string {
+	isColleague := e.Spec.Person != s.user && e.Spec.LetsWork(s.user, s.groups)
+	switch {
+	case isColleague && !s.audience.operator && !s.isOwnerOf(client.TenantOf(e)):
+		return "You cannot delete an environment that is shared with you."
+	case gitops.CheckDelete(e) != nil:
+		return "To delete this environment, remove it from git."
+	case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
+		return "This environment is protected from deletion."
+	default:
+		return ""
+	}
+}
+
+// isOwnerOf reports whether the Tenant lists the user, or one of the user's groups, as an owner.
+func (s snapshot) isOwnerOf(name string) bool {
+	tenant := s.tenant(name)
+	return tenant != nil && slices.ContainsFunc(tenant.owners, func(owner steading.Subject) bool {
+		return owner.Kind == rbacv1.UserKind && owner.Name == s.user || owner.Kind == rbacv1.GroupKind && slices.Contains(s.groups, owner.Name)
+	})
 }
 
 // awaitedBackups returns the unfinished backups of users and clones, or nil if the backups cannot be listed.
@@ -46,5 +73,5 @@ func (f *form) Blocked() bool { return isBlockedByBackup(f.Environment) }
 // FinalBackup reports whether the environment is backed up before its deletion.
 func (f *form) FinalBackup() bool { return client.GetsFinalBackup(f.Environment) }
 
-// Person returns the user to whom the environment belongs.
+// Person returns the user to whom the environment belongs, or else its creator.
 func (f *form) Person() string { return client.PersonOf(f.Environment) }

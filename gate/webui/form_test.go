@@ -173,6 +173,18 @@ func TestARefusalNamesTheFieldsOfTheForm(t *testing.T) {
 	}
 }
 
+func TestTheSuggestedSizeIsWithinTheTenantsLimit(t *testing.T) {
+	for want, largest := range map[string]*steading.Resources{
+		"cpu=1&memory=1&storage=5":       steading.MustResources("4", "8Gi", "20Gi"),
+		"cpu=0.2&memory=0.292&storage=4": steading.MustResources("200m", "300Mi", "4Gi"),
+	} {
+		f := &form{largest: largest}
+		if err := suggestSize(t.Context(), nil, f); err != nil || f.values.Encode() != want {
+			t.Errorf("got %s and the error %v, want %s", f.values.Encode(), err, want)
+		}
+	}
+}
+
 func TestOnlyAnEnvironmentThatHasNeverRunIsToBeRecreated(t *testing.T) {
 	for want, status := range map[bool]steading.EnvironmentStatus{
 		true:  {Phase: steading.EnvironmentFailed},

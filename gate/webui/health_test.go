@@ -9,11 +9,15 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/gitops"
 )
 
 const homeNote = "data saved in /root is lost at a stop: set spec.runtime.home.path"
@@ -113,6 +117,123 @@ func TestAdviceAboutAFieldSaysWhoCanChangeItAndHow(t *testing.T) {
 				t.Errorf("want %s once in:\n%s", want, page)
 			}
 		}
+	}
+}
+
+func TestAStartThatTheQuotaBlocksNamesTheCauseAndLinksToTheRemedy(t *testing.T) {
+	const message = "waiting for 400m CPU, which two uses"
+	overview, list, page := pagesOf(t, "", func(e *steading.Environment) {
+		e.Status.Power = steading.PowerStopped
+		e.Status.Schedule = &steading.ScheduleStatus{State: steading.ScheduleWaitingForRoom, Message: message}
+	})
+	wantTexts(t, overview, []string{message, "Needs attention"}, []string{"starting the containers"})
+	wantTexts(t, list, []string{message}, []string{"starting the containers"})
+	wantTexts(t, page, []string{message, `href="/environments?q=running&amp;tenant=acme"`, `value="stop"`}, []string{`value="awake"`, `value="restart"`})
+}
+
+func TestACrashNamesTheRuntimeAndLinksToItsLog(t *testing.T) {
+	const crash = `, {"type": "Deployed", "status": "False", "reason": "ContainerCrashing", "message": "container devops keeps crashing: exit code 3"}`
+	_, list, page := pagesOf(t, crash, func(e *steading.Environment) { e.Status.Phase = steading.EnvironmentFailed })
+	wantTexts(t, list, []string{"the runtime keeps crashing"}, []string{"container devops"})
+	cause, _, _ := strings.Cut(page, `id="workspace"`)
+	wantTexts(t, cause, []string{"the runtime keeps crashing", `?log=devops">Log of runtime<`}, []string{"container devops", "kubectl steading logs"})
+}
+
+func TestTheFilterForRunningEnvironmentsFindsAllThatUseTheQuota(t *testing.T) {
+	const size = `"caps": {"cpu": "1", "memory": "1Gi", "storage": "1Gi"}, `
+	for status, want := range map[string]int{
+		size + `"phase": "Failed", "power": "Running"`:  1,
+		size + `"phase": "Provisioning"`:                1,
+		size + `"phase": "Running", "power": "Stopped"`: 0,
+		size + `"phase": "Expired"`:                     0,
+		`"phase": "Pending"`:                            0,
+	} {
+		c := environments.decode([]byte(`{"metadata": {"namespace": "tenant-acme", "name": "shop"}, "status": {` + status + `}}`))
+		if got := (filter{Text: "running"}).apply([]*claim{c}).Selected; got != want {
+			t.Errorf("%s: got %d results, want %d", status, got, want)
+		}
+	}
+}
+
+func TestTheListReportsAnIncompleteCopy(t *testing.T) {
+	_, list, _ := pagesOf(t, `, {"type": "Restored", "status": "True", "reason": "PartiallyRestored", "message": "volume data is not restored"}`, nil)
+	wantTexts(t, list, []string{"the copied data is incomplete"}, nil)
+}
+
+func TestResourcesAndEventsNameTheRuntime(t *testing.T) {
+	const message, want = "container devops: exit code 3", "the runtime: exit code 3"
+	chain := &trace.Chain{Claim: &steading.Environment{}, Root: trace.Part{Parts: []trace.Part{{Message: message}}}, Events: []trace.Event{{Message: message}}}
+	d := newDetail(claimResult{Chain: chain}, snapshot{})
+	if part, event := d.Root.Children[0].Message, d.Chain.Events[0].Message; part != want || event != want {
+		t.Errorf("got %q and %q, want %q", part, event, want)
+	}
+}
+
+var sharedWithMia = steading.People{Person: "login:ben", SharedWith: []steading.Colleague{{Kind: "User", Name: "login:mia", May: steading.MayWork}}}
+
+func TestAnOwnerMayDeleteAnEnvironmentThatIsSharedWithThem(t *testing.T) {
+	e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme"}, Spec: steading.EnvironmentSpec{People: sharedWithMia}}
+	tenant := tenants.decode([]byte(`{"metadata": {"name": "acme"}, "spec": {"owners": [{"kind": "Group", "name": "leads"}]}}`))
+	for group, want := range map[string]bool{"leads": true, "developers": false} {
+		now := snapshot{user: "login:mia", groups: []string{group}, claims: map[*kind][]*claim{tenants: {tenant}}}
+		if got := now.deletionObstacle(e) == ""; got != want {
+			t.Errorf("in the group %s: got %t, want %t", group, got, want)
+		}
+	}
+}
+
+func TestAPageOffersOnlyWhatCanSucceed(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change   func(*steading.Environment)
+		has, not []string
+	}{
+		"deployed": {has: []string{`value="backup"`, "<dt>Person<"}, not: []string{`value="awake"`}},
+		"never deployed": {
+			change: func(e *steading.Environment) { e.Status.Power = "" }, has: []string{`id="delete"`}, not: []string{`value="backup"`, `id="clone"`},
+		},
+		"an idle timeout": {
+			change: func(e *steading.Environment) {
+				e.Status.Schedule = &steading.ScheduleStatus{State: steading.ScheduleAwake, StopAfterIdle: "1h"}
+			},
+			has: []string{`value="awake"`},
+		},
+		"only an expiry": {
+			change: func(e *steading.Environment) {
+				e.Status.Schedule = &steading.ScheduleStatus{State: steading.ScheduleAwake, ExpiresAt: new(metav1.Now())}
+			},
+			not: []string{`value="awake"`},
+		},
+		"created by an owner": {
+			change: func(e *steading.Environment) {
+				e.Spec.Person = ""
+				e.Annotations = map[string]string{names.AnnotationUpBy: "login:olga"}
+			},
+			has: []string{"<dt>Belongs to</dt><dd>the tenant&#39;s owners<", "<dt>Created by</dt><dd>olga<", "It belongs to the tenant&#39;s owners"},
+			not: []string{"<dt>Person<", "belongs to olga", "The user olga"},
+		},
+		"protected": {
+			change: func(e *steading.Environment) { e.Annotations = map[string]string{names.AnnotationProtected: "true"} },
+			has:    []string{`value="stop"`, "protected from deletion"}, not: []string{`id="delete"`},
+		},
+		"managed in git": {
+			change: func(e *steading.Environment) { e.Annotations = map[string]string{gitops.ArgoCDTrackingID: "shop"} },
+			has:    []string{`value="stop"`}, not: []string{`id="delete"`},
+		},
+		"a colleague's": {
+			change: func(e *steading.Environment) { e.Spec.People = sharedWithMia }, has: []string{`value="stop"`}, not: []string{`id="delete"`},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, _, page := pagesOf(t, "", tc.change)
+			wantTexts(t, page, tc.has, tc.not)
+		})
+	}
+}
+
+func TestTheQuotaOfABackupIsNotShownAsTheEnvironments(t *testing.T) {
+	raised := []trace.Use{{Name: "cpu", Used: resource.MustParse("1500m"), Limit: resource.MustParse("1500m")}}
+	if u := withinSize(raised, *steading.MustResources("500m", "1Gi", "1Gi"))[0]; u.Used.String() != "500m" || u.Limit.String() != "500m" {
+		t.Errorf("the bar shows %s of %s", &u.Used, &u.Limit)
 	}
 }
 

@@ -41,6 +41,8 @@ type Session struct {
 	ID, User string
 	// Connect returns the credential that the web UI uses for this user. It may fail with [client.ErrNoTenant].
 	Connect func(context.Context) (*rest.Config, error)
+	// IsListed reports whether a Tenant lists the user or one of the user's groups. It may be nil.
+	IsListed func() bool
 }
 
 // Handler returns the handler of the web UI. It stops watching claims when ctx is done.

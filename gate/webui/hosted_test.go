@@ -175,7 +175,7 @@ func TestAUsageTimeoutIsShownAsASlowResponse(t *testing.T) {
 func TestHostedUIEnforcesLimits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		following := 0
-		vs := &visitors{sessions: map[string]*visitor{}, follow: func(*client.Client) (http.Handler, func()) {
+		vs := &visitors{sessions: map[string]*visitor{}, follow: func(Session, *client.Client) (http.Handler, func()) {
 			following++
 			return nil, func() { following-- }
 		}}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"embed"
+	"errors"
 	"net/http"
 	"time"
 
@@ -27,6 +28,9 @@ type server struct {
 	*site
 	caller *client.Client
 	store  *store
+	// isListed is [Session.IsListed]. It is nil unless the web UI is hosted.
+	isListed func() bool
+	deleted  deletedCache
 }
 
 // routes returns the handler for all pages. It expects paths without the site's root prefix.
@@ -104,6 +108,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 	if read.Chain == nil { // Reading a chain checks the caller's current permissions. Without a chain, the page shows only cached claims, so check the permissions here.
 		s.store.recheck(ctx)
 	}
+	read.Deleted = s.listDeleted(ctx, req)
 	status := http.StatusOK
 	switch {
 	case kerrors.IsNotFound(read.Err):
@@ -127,7 +132,9 @@ func (s *server) writePage(w http.ResponseWriter, status int, req request, now s
 
 func (s *server) render(req request, now snapshot, read claimResult) ([]byte, error) {
 	var b bytes.Buffer
-	err := s.templates.ExecuteTemplate(&b, "layout.html", newView(s.frame, req, now, read))
+	v := newView(s.frame, req, now, read)
+	v.AwaitsRole = v.Outsider && errors.Is(now.problem, client.ErrNoTenant) && s.isListed != nil && s.isListed()
+	err := s.templates.ExecuteTemplate(&b, "layout.html", v)
 	return b.Bytes(), err
 }
 

@@ -26,6 +26,8 @@ const (
 	// maxInterval is the maximum time between two renderings. It keeps the displayed ages current, and prevents proxies from closing the
 	// stream.
 	maxInterval = 10 * time.Second
+	// aliveEvent replaces a page that has not changed. Unlike a comment it reaches page.js, which can so detect a silent loss of the connection.
+	aliveEvent = "event: alive\ndata: 1\n\n"
 )
 
 // A claimResult is a claim's chain, or the error from reading it. The zero value means that the chain is still loading.
@@ -40,6 +42,8 @@ type claimResult struct {
 	Usage *usageView
 	// Log is nil unless a log was requested.
 	Log *logView
+	// Deleted is set only for the list of environments.
+	Deleted []deletedEnvironment
 }
 
 // stream sends the page as an event immediately, and again whenever it changes, until the browser disconnects.
@@ -75,6 +79,7 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		}
 		read.Usage, read.Log = used, log
 		now := s.store.snapshot()
+		read.Deleted = s.listDeleted(ctx, req)
 		html, err := s.render(req, now, read)
 		if err != nil || events.send(html) != nil {
 			return
@@ -101,7 +106,7 @@ func (e *events) send(html []byte) error {
 	_ = control.SetWriteDeadline(time.Now().Add(time.Minute)) // Not every connection supports deadlines.
 	var err error
 	if digest == e.sent {
-		_, err = io.WriteString(e.to, ":\n\n")
+		_, err = io.WriteString(e.to, aliveEvent)
 	} else {
 		err = writeEvent(e.to, html)
 	}

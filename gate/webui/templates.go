@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/steading-dev/steading/internal/client/display"
 	"github.com/steading-dev/steading/internal/client/trace"
 )
 
@@ -27,6 +28,7 @@ func parseTemplates(root string) *template.Template {
 		"label":   func(s trace.State) string { return stateLabels[s] },
 		"lower":   strings.ToLower,
 		"age":     func(t time.Time) string { return duration.ShortHumanDuration(max(0, time.Since(t))) },
+		"date":    display.Date,
 		"seconds": func(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) },
 		"amount":  func(q resource.Quantity) string { return trace.Short(&q) },
 		"capital": capital,
@@ -38,6 +40,9 @@ func parseTemplates(root string) *template.Template {
 
 // capital capitalizes the first letter of an error's text, so that it can start a sentence.
 func capital(text string) string {
+	if rest, ok := strings.CutPrefix(text, "cpu "); ok {
+		return "CPU " + rest
+	}
 	first, size := utf8.DecodeRuneInString(text)
 	return string(unicode.ToUpper(first)) + text[size:]
 }

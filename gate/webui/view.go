@@ -24,6 +24,8 @@ type view struct {
 	Problem     error
 	// Outsider is true in the hosted web UI for a user who has no role.
 	Outsider bool
+	// AwaitsRole is true for an outsider whom a Tenant lists, until the platform has granted the role.
+	AwaitsRole bool
 	// Viewer is true for a user who is only a viewer in all tenants.
 	Viewer bool
 	// MayCreate is true if the page links to the form for a new environment.
@@ -33,7 +35,11 @@ type view struct {
 	Overview *overview
 	List     *list
 	// Cards holds a card for each claim in List. Lists of environments do not use cards.
-	Cards  []card
+	Cards []card
+	// Deleted holds the deleted environments that the filter of List selects. MoreDeleted is the number of those that are omitted.
+	Deleted     []deletedEnvironment
+	MoreDeleted int
+
 	Detail *detail
 	Form   *form
 	// Allowance is shown next to a form that adds an environment.
@@ -71,6 +77,8 @@ func newView(f frame, req request, now snapshot, read claimResult) view {
 	case req.kind != nil:
 		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
 		v.Cards = now.cards(v.List.Claims)
+		v.Deleted = read.Deleted[:min(len(read.Deleted), maxDeleted)]
+		v.MoreDeleted = len(read.Deleted) - len(v.Deleted)
 	default:
 		v.Title, v.Overview = "Overview", newOverview(now)
 		// Do not show the platform as empty if it could not be read.
@@ -114,7 +122,7 @@ func newOverview(now snapshot) *overview {
 	o.Environments = countStates(claims[environments])
 	var troubled []*claim
 	for _, state := range []trace.State{trace.Broken, trace.Waiting} {
-		troubled = append(troubled, where(all, func(c *claim) bool { return c.State == state && needsAttention(c.health) })...)
+		troubled = append(troubled, where(all, func(c *claim) bool { return c.State == state && c.needsAttention() })...)
 	}
 	o.Troubled, o.MoreTroubled = head(troubled, maxTroubled)
 	first, more := head(claims[tenants], maxTenants)

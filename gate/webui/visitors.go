@@ -29,7 +29,7 @@ var (
 // visitors holds a server for each session that has recently requested a page.
 type visitors struct {
 	// follow starts a user's server, which runs until stop is called.
-	follow func(*client.Client) (pages http.Handler, stop func())
+	follow func(Session, *client.Client) (pages http.Handler, stop func())
 
 	mu       sync.Mutex
 	sessions map[string]*visitor
@@ -45,9 +45,11 @@ type visitor struct {
 }
 
 func newVisitors(ctx context.Context, s *site) *visitors {
-	return &visitors{sessions: map[string]*visitor{}, follow: func(c *client.Client) (http.Handler, func()) {
+	return &visitors{sessions: map[string]*visitor{}, follow: func(session Session, c *client.Client) (http.Handler, func()) {
 		ctx, stop := context.WithCancel(ctx)
-		return s.open(ctx, c).routes(), stop
+		pages := s.open(ctx, c)
+		pages.isListed = session.IsListed
+		return pages.routes(), stop
 	}}
 }
 
@@ -87,7 +89,7 @@ func (vs *visitors) admit(s Session, c *client.Client) (*visitor, error) {
 	}
 	if v == nil {
 		v = &visitor{user: s.User}
-		v.pages, v.stop = vs.follow(c)
+		v.pages, v.stop = vs.follow(s, c)
 		vs.sessions[s.ID] = v
 	}
 	v.requests++

@@ -57,15 +57,13 @@ type service struct {
 func newWorkspace(e *steading.Environment, s trace.Summary) *workspace {
 	w := &workspace{Preview: trace.PreviewOf(e), Actions: actionsFor(e)}
 	w.AwakeUntil, _ = time.Parse(time.RFC3339, e.Annotations[names.AnnotationAwakeUntil]) // The Scheduled condition reports an invalid value.
-	for _, a := range trace.Addresses(e) {
+	for _, a := range e.Status.Addresses {
 		w.Addresses = append(w.Addresses, address{a.URL, trace.Audience(e.Spec.People, a)})
 	}
 	if e.Status.Context == nil || e.Status.Phase == steading.EnvironmentExpired || e.DeletionTimestamp != nil {
 		return w
 	}
-	logOf := func(name string) string {
-		return environments.Path() + "/" + client.NameOf(e) + "?" + url.Values{paramLog: {name}}.Encode()
-	}
+	logOf := func(name string) string { return logPath(client.NameOf(e), trace.Log{Container: name}) }
 	if !e.Spec.ServicesAlone() {
 		w.Services = []service{{Name: "runtime", Phase: s.Phase, State: s.State, Log: logOf(names.RuntimeContainer)}}
 	}
@@ -73,7 +71,7 @@ func newWorkspace(e *steading.Environment, s trace.Summary) *workspace {
 		w.Services = append(w.Services, service{Name: seen.Name, Phase: string(seen.State), State: trace.StateOfService(seen.State), Log: logOf(seen.Name)})
 	}
 	if e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack && trace.MayHaveLog(e.Status.Rollback) {
-		w.RolledBackLog = logOf(names.RuntimeContainer) + "&" + paramRolledBack + "=true"
+		w.RolledBackLog = logPath(client.NameOf(e), trace.Log{Container: names.RuntimeContainer, RolledBack: true})
 	}
 	if e.Spec.Builder != nil {
 		return w
@@ -85,6 +83,19 @@ func newWorkspace(e *steading.Environment, s trace.Summary) *workspace {
 	}
 	w.Commands = []string{ssh, code}
 	return w
+}
+
+// logPath returns the path of the page with a log of the environment TENANT/NAME.
+func logPath(environment string, l trace.Log) string {
+	query := url.Values{paramLog: {l.Container}}
+	if l.RolledBack {
+		query.Set(paramRolledBack, "true")
+	}
+	return environments.Path() + "/" + environment + "?" + query.Encode()
+}
+
+func logLabel(l trace.Log) string {
+	return "Log of " + request{log: l.Container, rolledBack: l.RolledBack}.logName()
 }
 
 // serviceToEnter returns the service that the suggested commands name, or "" if the environment has a runtime. It prefers a service with

@@ -41,7 +41,7 @@ var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
 	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
-	steading.ConditionVolumesGrown, steading.ConditionCredentialCurrent, steading.ConditionNotified,
+	steading.ConditionVolumesGrown, steading.ConditionVolumesHealthy, steading.ConditionCredentialCurrent, steading.ConditionNotified,
 }
 
 // IsMinor reports whether a condition may be false while a claim still works.
@@ -55,11 +55,3 @@ func Phase[P ~string](claim metav1.Object, reported P) P {
 	}
 	return cmp.Or(reported, P(steading.EnvironmentPending))
 }
-
-// StalePrefix starts the status message of an environment whose cluster is unreachable. Do not change it: plugins up to v0.3.0 match it,
-// and the current plugin matches it on platforms that have no status.stale.
-const StalePrefix = "this is as it was seen last"
-
-// AwaitsRoomPhrase is part of the message of a temporary refusal. Do not change it: plugins up to v0.9.0 match it, and the current plugin
-// matches it on platforms that have no status.lastRefusalTemporary.
-const AwaitsRoomPhrase = "waiting for other environments to finish shrinking"

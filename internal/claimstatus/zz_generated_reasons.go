@@ -19,6 +19,7 @@ var reasons = map[xpv2.ConditionReason]Reason{
 	"Held":                 {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"InUse":                {Function: Wait, Plugin: Wait, Routine: false, Secondary: false},
 	"Issuing":              {Function: Wait, Plugin: Wait, Routine: true, Secondary: false},
+	"NoSchedule":           {Function: Note, Plugin: Note, Routine: false, Secondary: false},
 	"NotAdmitted":          {Function: Wait, Plugin: Wait, Routine: true, Secondary: true},
 	"NotExposed":           {Function: Note, Plugin: Note, Routine: true, Secondary: false},
 	"NotKept":              {Function: Note, Plugin: Note, Routine: false, Secondary: false},

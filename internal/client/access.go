@@ -60,9 +60,19 @@ func (t *Target) requestEncrypted(ctx context.Context, spec runtimev1.AccessRequ
 	}, err
 }
 
+// A refusedError is provider-runtime's answer that it cannot serve an AccessRequest.
+type refusedError struct{ error }
+
 func (t *Target) request(ctx context.Context, spec runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error) {
 	spec.Environment = t.Env.Name
-	return requestAccess(ctx, t.Client, t.Env.Namespace, "environment "+t.Env.Name, spec)
+	answer, err := requestAccess(ctx, t.Client, t.Env.Namespace, "environment "+t.Env.Name, spec)
+	if !errors.As(err, new(refusedError)) {
+		return answer, err
+	}
+	if outage := t.outage(ctx); outage != nil {
+		return nil, fmt.Errorf("%w. To see what you can do: kubectl steading why %s", outage, t.Name())
+	}
+	return nil, err
 }
 
 // requestAccess creates an AccessRequest and waits for the response. It then deletes the AccessRequest, unless status.relay is set: a relay
@@ -107,9 +117,9 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	case q.Status.Refusal != "" && spec.Image != nil:
 		return nil, fmt.Errorf("builder %s: %s", spec.Environment, q.Status.Refusal)
 	case q.Status.Refusal != "" && spec.Log != nil:
-		return nil, fmt.Errorf("cannot read the log of %s: %s", subject, q.Status.Refusal)
+		return nil, refusedError{fmt.Errorf("cannot read the log of %s: %s", subject, q.Status.Refusal)}
 	case q.Status.Refusal != "":
-		return nil, fmt.Errorf("no access to %s: %s", subject, q.Status.Refusal)
+		return nil, refusedError{fmt.Errorf("cannot connect to %s: %s", subject, q.Status.Refusal)}
 	}
 	return &q.Status, nil
 }

@@ -132,17 +132,23 @@ func (b Backup) DescribeDefect() string {
 	return fmt.Sprintf("%s is %s: %s", b.Export, strings.ToLower(b.state()), b.Defect.Message)
 }
 
-// person returns the user to whom the environment belonged, or "". Several users may have had an environment with the same name.
-func (b Backup) person() string {
-	var claim struct {
-		Spec steading.People `json:"spec"`
+// Person returns the user to whom the environment belonged, or "". Several users may have had an environment with the same name.
+func (b Backup) Person() string { return b.people().Person }
+
+// Claim returns the Environment that the backup has saved.
+func (b Backup) Claim() (*steading.Environment, error) {
+	if b.Status.Claim == "" {
+		return nil, fmt.Errorf("the claim of %s is not available from backup %s: write a new claim with spec.from", b.Environment, b.Export)
 	}
-	_ = yaml.Unmarshal([]byte(b.Status.Claim), &claim) // Ignore the error: the value is only for display.
-	return claim.Spec.Person
+	e := &steading.Environment{}
+	if err := yaml.UnmarshalStrict([]byte(b.Status.Claim), e); err != nil {
+		return nil, fmt.Errorf("cannot read the claim in backup %s; kubectl steading may be older than the platform: %w", b.Export, err)
+	}
+	return e, nil
 }
 
 func (b Backup) String() string {
-	if person := b.person(); person != "" {
+	if person := b.Person(); person != "" {
 		return person + "'s " + DescribeBackup(b.Export, b.AsOf)
 	}
 	return DescribeBackup(b.Export, b.AsOf)

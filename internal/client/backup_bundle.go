@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"filippo.io/age"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -40,7 +39,7 @@ func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spe
 		return err
 	}
 	if q.Status.Phase != backupv1.Complete {
-		return bundleRequestError{reason: failureReasonOf(q), message: q.Status.Message}
+		return bundleRequestError{reason: q.Status.Reason, message: q.Status.Message}
 	}
 	var a answer.Answer
 	plain, err := age.Decrypt(bytes.NewReader(q.Status.Answer), identity)
@@ -60,15 +59,6 @@ type bundleRequestError struct {
 }
 
 func (e bundleRequestError) Error() string { return e.message }
-
-// failureReasonOf returns the reason of a failed request. Platforms up to v0.9.0 report none, so it derives the reason that
-// [Client.CheckBackupAccess] needs from their message, which cannot change because it is already released.
-func failureReasonOf(q *backupv1.BundleRequest) xpv2.ConditionReason {
-	if q.Status.Reason == "" && strings.Contains(q.Status.Message, "component "+absentComponent) {
-		return backupv1.ReasonNoPath
-	}
-	return q.Status.Reason
-}
 
 // absentComponent names a component that backups do not have.
 const absentComponent = "steading-access-check"

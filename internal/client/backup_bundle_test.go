@@ -14,17 +14,15 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestBackupAccessIsDecidedByTheReasonOrByLegacyText(t *testing.T) {
-	const legacy = "backup first has no volume of component steading-access-check"
+func TestBackupAccessIsDecidedByTheReason(t *testing.T) {
+	const noVolume = "backup first has no volume of component steading-access-check"
 	for name, tc := range map[string]struct {
 		reason  xpv2.ConditionReason
 		message string
 		allowed bool
 	}{
-		"Allowed":        {backupv1.ReasonNoPath, "in any words", true},
-		"Denied":         {"AnotherPerson", legacy, false},
-		"EarlierAllowed": {"", legacy, true},
-		"EarlierDenied":  {"", "the backup belongs to another user", false},
+		"Allowed": {backupv1.ReasonNoPath, "in any words", true},
+		"Denied":  {"AnotherPerson", noVolume, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

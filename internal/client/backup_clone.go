@@ -11,13 +11,13 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/internal/client/power"
+	"github.com/steading-dev/steading/internal/urlaccess"
 )
 
 // cloneKeepFor is the retention period of a backup that is created for a clone.
@@ -56,7 +56,22 @@ func (c *Client) Clone(ctx context.Context, source *steading.Environment, name s
 		return nil, fmt.Errorf("backup %s; to clone from another backup, find it with kubectl steading backups %s and pass --from", b.DescribeDefect(), NameOf(source))
 	}
 	e, err := claimOfCopy(source, b, name)
+	if err == nil && !c.recovers(ctx, source, b, name) {
+		urlaccess.Unstate(&e.Spec.Expose)
+	}
+	if err == nil && name == source.Name && source.UID == "" {
+		e.Spec.People, err = c.returningPeople(ctx, source, b, o.Progress)
+	}
 	return &Clone{Environment: e, Export: b.Export, AsOf: b.AsOf, Backup: b}, err
+}
+
+// recovers reports whether a clone brings a deleted environment back as it last was. Only such a clone keeps the access of the saved claim.
+func (c *Client) recovers(ctx context.Context, source *steading.Environment, b Backup, name string) bool {
+	if name != source.Name {
+		return false
+	}
+	newest, err := c.ChooseBackup(ctx, source, "", io.Discard)
+	return err == nil && !b.AsOf.Before(newest.AsOf)
 }
 
 // StartClone is like [Client.Clone], but returns as soon as a new backup has been accepted, and passes the claim to create. The platform
@@ -83,6 +98,7 @@ func (c *Client) StartClone(ctx context.Context, source *steading.Environment, n
 	source.TakeUpdates() // The images must match the data, as in the claim that a backup saves.
 	e, err := claimOfCopy(source, Backup{Export: ref.Name}, name)
 	if err == nil {
+		urlaccess.Unstate(&e.Spec.Expose)
 		err = create(e)
 	}
 	if err != nil {
@@ -120,33 +136,34 @@ func (c *Client) backupToClone(ctx context.Context, source *steading.Environment
 
 // startCloneBackup starts the backup that provides the data of a clone.
 func (c *Client) startCloneBackup(ctx context.Context, source *steading.Environment) (Ref, error) {
+	if err := c.CheckCloneSource(ctx, source); err != nil {
+		return Ref{}, err
+	}
 	meta := metav1.ObjectMeta{Annotations: map[string]string{backupv1.AnnotationForClone: "true"}}
-	return c.createExport(ctx, source, meta, backupv1.TenantExportSpec{KeepFor: cloneKeepFor, Files: source.Spec.Backup.GetFiles()})
+	return c.CreateExport(ctx, source, meta, backupv1.TenantExportSpec{KeepFor: cloneKeepFor, Files: source.Spec.Backup.GetFiles()})
 }
 
 // claimOfCopy returns the claim for a clone. It prefers the claim saved in the backup, because that claim matches the data. The clone runs
 // even if its source is stopped.
 func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading.Environment, error) {
 	e := source.DeepCopy()
-	switch {
-	case b.Status.Claim != "":
-		e = &steading.Environment{}
-		if err := yaml.UnmarshalStrict([]byte(b.Status.Claim), e); err != nil {
-			return nil, fmt.Errorf("cannot read the claim in backup %s; kubectl steading may be older than the platform: %w", b.Export, err)
+	if b.Status.Claim != "" || source.UID == "" {
+		var err error
+		e, err = b.Claim()
+		if err != nil {
+			return nil, err
 		}
-	case source.UID == "":
-		return nil, fmt.Errorf("the claim of %s is not available from backup %s: write a new claim with spec.from", source.Name, b.Export)
 	}
 	saved := maps.Clone(e.Annotations)
 	maps.DeleteFunc(e.Labels, isSourceMark)
 	maps.DeleteFunc(e.Annotations, isSourceMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
 	e.Spec.Network = allowlist.ForCopy(source, e.Spec.Network)
-	e.Spec.People = steading.People{} // Clear the users: they may have lost their access since the backup.
+	e.Spec.People = steading.People{} // A copy does not belong to the source's users.
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
-	// Keep two annotations of the source. AnnotationProject lets the commands up and down accept the copy. AnnotationSendIgnored lets the
-	// copy's first sync keep the files that git ignores.
-	for _, key := range []string{names.AnnotationProject, names.AnnotationSendIgnored} {
+	// AnnotationProject lets the commands up and down accept the copy. AnnotationSendIgnored lets the copy's first sync keep the files that
+	// git ignores. AnnotationDefaultAccess keeps a recovered preview as private as it was.
+	for _, key := range []string{names.AnnotationProject, names.AnnotationSendIgnored, names.AnnotationDefaultAccess} {
 		if value := cmp.Or(saved[key], source.Annotations[key]); value != "" {
 			metav1.SetMetaDataAnnotation(&meta, key, value)
 		}

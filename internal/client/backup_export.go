@@ -19,10 +19,11 @@ import (
 
 // StartBackup creates a TenantExport of one environment. If name is empty, it is generated from the environment's name and the time.
 func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name string, spec backupv1.TenantExportSpec) (Ref, error) {
-	return c.createExport(ctx, e, metav1.ObjectMeta{Name: name}, spec)
+	return c.CreateExport(ctx, e, metav1.ObjectMeta{Name: name}, spec)
 }
 
-func (c *Client) createExport(ctx context.Context, e *steading.Environment, meta metav1.ObjectMeta, spec backupv1.TenantExportSpec) (Ref, error) {
+// CreateExport is like [Client.StartBackup], with metadata.
+func (c *Client) CreateExport(ctx context.Context, e *steading.Environment, meta metav1.ObjectMeta, spec backupv1.TenantExportSpec) (Ref, error) {
 	spec.Environments = []string{e.Name}
 	ref := Ref{Resource: TenantExports, Namespace: e.Namespace}
 	x := &backupv1.TenantExport{TypeMeta: backupTypeMeta(backupv1.TenantExportKind), ObjectMeta: meta, Spec: spec}
@@ -41,12 +42,7 @@ func (c *Client) createExport(ctx context.Context, e *steading.Environment, meta
 
 // AwaitBackup waits until a TenantExport of one environment has produced a backup, with or without a defect.
 func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backup, error) {
-	x, err := follow(ctx, c, ref, NewSteps(out), func(x *backupv1.TenantExport) backupv1.Progress {
-		if len(x.Status.Environments) == 0 {
-			return backupv1.Progress{}
-		}
-		return x.Status.Environments[0].Progress
-	})
+	x, err := follow(ctx, c, ref, NewSteps(out), progressOfExport)
 	if errors.Is(err, errNotBegun) { // Delete the export, so that it cannot pause the environment later.
 		err = errors.Join(err, c.Discard(ctx, ref))
 	}
@@ -66,6 +62,13 @@ func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backu
 		display.Sayf(out, "Restarted instead of frozen: %s", why)
 	}
 	return b, nil
+}
+
+func progressOfExport(x *backupv1.TenantExport) backupv1.Progress {
+	if len(x.Status.Environments) == 0 {
+		return backupv1.Progress{}
+	}
+	return x.Status.Environments[0].Progress
 }
 
 // RequestBackup starts a backup with the default settings, and returns once the platform has accepted or rejected it.

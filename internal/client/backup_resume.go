@@ -85,10 +85,9 @@ func starts(e *steading.Environment) bool {
 		!slices.ContainsFunc(e.Status.Components, failed)
 }
 
-// pausedBy reports whether holder pauses the environment. Older platforms do not set status.pausedBy, so on those any pause is attributed
-// to holder.
+// pausedBy reports whether holder pauses the environment.
 func pausedBy(e *steading.Environment, holder steading.Holder) bool {
-	if by := e.Status.PausedBy; by != nil && *by != holder {
+	if by := e.Status.PausedBy; by == nil || *by != holder {
 		return false
 	}
 	return e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue

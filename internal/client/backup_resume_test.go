@@ -34,8 +34,7 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		paused + `, "pausedBy": {"kind": "TenantExport", "name": "good"}`:   true,
 		paused + `, "pausedBy": {"kind": "TenantExport", "name": "good-2"}`: false,
 		paused + `, "pausedBy": {"kind": "TenantRestore", "name": "good"}`:  false,
-		paused: true,
-		`"conditions": [{"type": "Paused", "status": "False"}]`: false,
+		`"conditions": [{"type": "Paused", "status": "False"}]`:             false,
 	} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = fmt.Fprintf(w, `{"status": {%s}}`, status)

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"path"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"k8s.io/client-go/rest"
@@ -18,6 +19,9 @@ func TestDataFromReportsWhetherANewerBackupExists(t *testing.T) {
 	ofDev := func(e *backupv1.EnvironmentExport) { e.UID = dev.UID }
 	files, nightly := export("files", 30, ofDev), export("nightly", 5, ofDev)
 	files.Spec = backupv1.TenantExportSpec{Trigger: backupv1.TriggerRequest, Files: true}
+	nightly.Spec.Trigger = backupv1.TriggerSchedule
+	corrected := export("corrected", 10, ofDev)
+	corrected.Spec.Trigger = backupv1.TriggerRequest
 	seed := dev.DeepCopy()
 	seed.Spec.Backup = &steading.EnvironmentBackup{Files: true}
 	retains := &steading.Tenant{Spec: steading.TenantSpec{Backup: &steading.TenantBackup{KeepObsolete: "30d"}}}
@@ -27,12 +31,12 @@ func TestDataFromReportsWhetherANewerBackupExists(t *testing.T) {
 		objects      objects
 		export, note string
 	}{
-		"the seed's field":   {objects{"dev": seed, "tenantexports": list(files, nightly)}, "files", "exists: backup nightly of "},
-		"the Tenant's field": {objects{"dev": dev, "acme": retains, "tenantexports": list(files, nightly)}, "files", "(5h ago)"},
-		"no newer backup":    {objects{"dev": seed, "tenantexports": list(files)}, "files", "dev has no newer backup"},
-		"no files backup":    {objects{"dev": seed, "tenantexports": list(nightly)}, "nightly", "run: kubectl steading backup acme/dev --files"},
-		"neither field":      {objects{"dev": dev, "acme": &steading.Tenant{}, "tenantexports": list(files, nightly)}, "nightly", ""},
-		"a deleted seed":     {objects{"acme": retains, "tenantexports": list(files, nightly)}, "nightly", ""},
+		"the seed's field":  {objects{"dev": seed, "tenantexports": list(files, nightly)}, "files", "exists: backup nightly of "},
+		"a later request":   {objects{"dev": seed, "tenantexports": list(files, corrected)}, "corrected", "This is the newest backup"},
+		"no newer backup":   {objects{"dev": seed, "tenantexports": list(files)}, "files", "dev has no newer backup"},
+		"no files backup":   {objects{"dev": seed, "tenantexports": list(nightly)}, "nightly", "run: kubectl steading backup acme/dev --files"},
+		"only keepObsolete": {objects{"dev": dev, "acme": retains, "tenantexports": list(files, nightly)}, "nightly", ""},
+		"a deleted seed":    {objects{"acme": retains, "tenantexports": list(files, nightly)}, "nightly", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -49,6 +53,27 @@ func TestDataFromReportsWhetherANewerBackupExists(t *testing.T) {
 				t.Errorf("got %s with the note %q, %v; want %s with %q", b.Export, b.Note, err, tc.export, tc.note)
 			}
 		})
+	}
+}
+
+func TestDataFromWaitsForARequestedBackup(t *testing.T) {
+	var requests atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		x := export("corrected", 0, nil)
+		x.Status.Phase = backupv1.Complete
+		if requests.Add(1) < 3 {
+			x.Status.Phase = backupv1.Running
+			x.Status.Environments[0].Phase = backupv1.Running
+		}
+		if err := json.NewEncoder(w).Encode(backupv1.TenantExportList{Items: []backupv1.TenantExport{x}}); err != nil {
+			t.Error(err)
+		}
+	}))
+	defer server.Close()
+	var progress strings.Builder
+	err := For(&rest.Config{Host: server.URL}, dev.Namespace).AwaitSeedBackups(t.Context(), dev.Namespace, "dev", &progress)
+	if err != nil || requests.Load() != 3 || !strings.Contains(progress.String(), "waiting for backup corrected of dev") {
+		t.Errorf("returned %v after %d requests: %s", err, requests.Load(), &progress)
 	}
 }
 

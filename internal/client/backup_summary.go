@@ -8,6 +8,7 @@ import (
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/internal/client/display"
 )
 
@@ -25,7 +26,7 @@ type BackupSummary struct {
 func (b Backup) Summary() BackupSummary {
 	s := BackupSummary{Result: b.state(), Notes: b.notes(), Good: b.Good(), Running: !b.Phase.Final(), Skipped: b.Phase == backupv1.Skipped}
 	if b.Status.Sealed() && b.state() != stateLost {
-		s.Size = display.Bytes(b.Size)
+		s.Size = bytesize.Format(b.Size)
 	}
 	return s
 }
@@ -37,7 +38,7 @@ func (b Backup) notes() (all []string) {
 		}
 		return []string{b.Message, b.describeEnd()}
 	}
-	if person := b.person(); person != "" {
+	if person := b.Person(); person != "" {
 		all = append(all, "belongs to "+person)
 	}
 	if b.NeedsKey {
@@ -99,7 +100,7 @@ func LastBackup(all []Backup) string {
 	}
 	line := "none"
 	if i := slices.IndexFunc(all, Backup.Good); i >= 0 {
-		line = fmt.Sprintf("%s, %s, %s", display.Date(all[i].AsOf), all[i].Export, display.Bytes(all[i].Size))
+		line = fmt.Sprintf("%s, %s, %s", display.Date(all[i].AsOf), all[i].Export, bytesize.Format(all[i].Size))
 	}
 	switch newest := all[0]; {
 	case newest.Good():

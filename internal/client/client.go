@@ -23,6 +23,9 @@ import (
 
 // A Client sends requests to the API server as the user who runs a command. It reads the kubeconfig on first use, and is safe for concurrent use.
 type Client struct {
+	// PluginVersion is the version of the kubectl plugin that uses the client. It is empty for other callers.
+	PluginVersion string
+
 	rules         clientcmd.ClientConfigLoadingRules
 	overrides     clientcmd.ConfigOverrides
 	allNamespaces bool

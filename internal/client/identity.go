@@ -31,7 +31,7 @@ func (c *Client) UserName(ctx context.Context) string {
 }
 
 // Session returns the ID of the caller's session at the login service, so that tokens and connections can be revoked together with the
-// session. It returns "" if the caller did not sign in at the login service, or if the platform runs v0.5.0.
+// session. It returns "" if the caller did not sign in at the login service.
 func (c *Client) Session(ctx context.Context) string {
 	if _, err := c.config(); err != nil || c.source == nil {
 		return ""

@@ -15,6 +15,8 @@ import (
 // LogOptions select a log, and the part of it to read. The zero value reads the whole log of the current run.
 type LogOptions struct {
 	Follow, Timestamps bool
+	// Reconnect resumes a followed log after a lost connection. See [Reconnection].
+	Reconnect bool
 	// Previous selects the container's run before the current one.
 	Previous bool
 	// RolledBack selects the stored log of the last version that was rolled back. Hook selects the stored log of the last failed backup or

@@ -90,6 +90,9 @@ func (c *Client) Find(ctx context.Context, n Name) (Claim, error) {
 		case err != nil:
 			return nil, err
 		case len(found) == 1:
+			if e, ok := found[0].(*steading.Environment); ok {
+				return c.Settled(ctx, e), nil
+			}
 			return found[0], nil
 		case len(found) > 1:
 			return nil, fmt.Errorf("%d tenants have %s called %s: name the tenant, as in %s/%[3]s or %[5]s/%[3]s",

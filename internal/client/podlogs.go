@@ -6,12 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"net/url"
 	"slices"
+	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/client/logstream"
 	"github.com/steading-dev/steading/internal/podselect"
 )
 
@@ -40,12 +45,45 @@ func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) err
 		container = first
 	}
 	o.Previous = o.Previous || IsIdle(&p, container) // An idle container's output is in the previous log.
+	if o.Follow && o.Reconnect && !o.Previous {
+		return t.followPodLog(ctx, &p, container, o, out)
+	}
 	log, err := via.OpenPodLog(ctx, &p, container, o.query())
 	if err != nil {
 		return err
 	}
 	_, err = io.Copy(out, log)
 	return errors.Join(err, log.Close())
+}
+
+// followPodLog streams a container's log until it ends. After a lost connection, it resumes at the first missed line.
+func (t *Target) followPodLog(ctx context.Context, p *corev1.Pod, container string, o LogOptions, out io.Writer) error {
+	lines := &logstream.Resumer{To: &logstream.LineWriter{Mu: &sync.Mutex{}, To: out, Verbatim: true}, Limits: o.Limits(), KeepTimes: o.Timestamps}
+	connection := Reconnection{Target: t}
+	stream := func() error {
+		via, err := t.Login(ctx)
+		if err != nil {
+			return err
+		}
+		query := url.Values{"follow": {"true"}}
+		for key, value := range lines.Resume() {
+			query.Set(key, value)
+		}
+		log, err := via.OpenPodLog(ctx, p, container, query)
+		if err != nil {
+			return err
+		}
+		defer connection.Connected()
+		_, err = io.Copy(lines, log)
+		return errors.Join(err, log.Close())
+	}
+	for {
+		err := stream()
+		unwritable := errors.As(err, new(*fs.PathError))
+		if err == nil || unwritable || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) || !connection.ShouldRetry(ctx) || !Sleep(ctx, time.Second) {
+			return err
+		}
+	}
 }
 
 // readStoredLog writes a log that the platform has stored in a ConfigMap, because its pod is gone.

@@ -2,18 +2,15 @@ package client
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
 	"path"
-	"slices"
 	"sync"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/streaming/pkg/httpstream"
@@ -106,24 +103,6 @@ func (r *Relay) Await(ctx context.Context) error {
 		return err
 	}
 	return fmt.Errorf("the platform does not serve %s: ask its operator to check that the API server can reach the provider's port 9443", r.group)
-}
-
-// Serves reports whether the relay has a subresource, given as RESOURCE/SUBRESOURCE. It waits for the relay like [Relay.Await].
-func (r *Relay) Serves(ctx context.Context, subresource string) (bool, error) {
-	if err := r.Await(ctx); err != nil {
-		return false, err
-	}
-	api, err := r.platform.REST()
-	if err != nil {
-		return false, err
-	}
-	text, err := api.Get().AbsPath(names.RelayPath(r.group)).DoRaw(ctx)
-	if err != nil {
-		return false, err
-	}
-	var served metav1.APIResourceList
-	err = json.Unmarshal(text, &served)
-	return slices.ContainsFunc(served.APIResources, func(a metav1.APIResource) bool { return a.Name == subresource }), err
 }
 
 // Carrier returns a carrier that forwards each connection as the input and output of a stream.

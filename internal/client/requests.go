@@ -45,6 +45,8 @@ type Ref struct {
 	DryRun bool
 	// UID, if set, is a precondition for deletion, so that a recreated object with the same name is not deleted.
 	UID types.UID
+	// ResourceVersion, if set together with UID, is a further precondition, so that an object that has changed is not deleted.
+	ResourceVersion string
 	// Foreground selects foreground deletion: the object remains until its dependents are deleted.
 	Foreground bool
 
@@ -120,6 +122,9 @@ func (c *Client) Delete(ctx context.Context, ref Ref) error {
 		only := &metav1.DeleteOptions{}
 		if ref.UID != "" {
 			only = metav1.NewPreconditionDeleteOptions(string(ref.UID))
+		}
+		if ref.UID != "" && ref.ResourceVersion != "" {
+			only.Preconditions.ResourceVersion = &ref.ResourceVersion
 		}
 		if ref.Foreground {
 			only.PropagationPolicy = new(metav1.DeletePropagationForeground)

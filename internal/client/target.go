@@ -16,7 +16,7 @@ import (
 
 // ErrSimulated means that the cluster only simulates pods.
 var ErrSimulated = errors.New("this cluster only simulates pods, so there is no container to connect to: " +
-	"run \"make down\" and \"make up NODE=containerd\"; then create environments with --on platform, because the context \"edge\" is always simulated")
+	"run \"make down\", which erases all environments, volumes and backups, and \"make up NODE=containerd\"; then create environments with --on platform, because the context \"edge\" is always simulated")
 
 // A MissingError means that the requested pod or container does not currently exist in the environment.
 type MissingError struct{ error }

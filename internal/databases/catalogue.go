@@ -46,6 +46,8 @@ type Entry struct {
 	StaysUp bool
 	// InMemory is true if the server's files may be missing its recent writes, so that they cannot replace a dump.
 	InMemory bool
+	// Transient is true if a restart always loses some of the server's data, such as the messages that are not persistent.
+	Transient bool
 	// Inspected is true if the recipe checks a dump before a restore changes anything.
 	Inspected bool
 }
@@ -84,7 +86,7 @@ var catalogue = []Entry{
 		Images: []string{"mongo"}, Variants: []string{"mongodb"}, Server: "mongod", OfficialImage: "mongo", Seeded: true, Port: 27017, Share: steading.ShareLarge,
 		Data: "/data/db",
 	},
-	{Images: []string{"rabbitmq"}, Server: "rabbitmq-server", Seeded: true, Port: 5672, Data: "/var/lib/rabbitmq/mnesia"},
+	{Images: []string{"rabbitmq"}, Server: "rabbitmq-server", Seeded: true, Port: 5672, Data: "/var/lib/rabbitmq/mnesia", Transient: true},
 	{Images: []string{"clickhouse-server"}, Seeded: true, Share: steading.ShareLarge},
 	{Images: []string{"elasticsearch", "opensearch"}, Port: 9200, Share: steading.ShareLarge},
 	{Images: []string{"memcached"}, Port: 11211, Share: steading.ShareSmall},

@@ -23,6 +23,12 @@ import (
 const (
 	// NoSuchStore is for data in the backup for which the environment has no volume or database.
 	NoSuchStore = "NoSuchStore"
+	// NotNeeded replaces NoSuchStore in a copy that has removed the data's service or mount, and for a store that had no volume.
+	NotNeeded = "NotNeeded"
+	// NotInBackup is for data that a copy needs, and that its backup does not have.
+	NotInBackup = "NotInBackup"
+	// OtherHostname is for the files of a server that does not find its data under the hostname that it has in a copy.
+	OtherHostname = "OtherHostname"
 	// NoVolume is for data that was loaded into a server that loses it at its next stop.
 	NoVolume = "NoVolume"
 	// KeptOnHome is for data that a refresh does not replace.
@@ -33,10 +39,18 @@ const (
 	SnapshotIgnored = "SnapshotIgnored"
 )
 
-const separator = "; "
+const separator, dataPrefix = "; ", "the data of "
+
+// IsGap reports whether an omission is data that the environment should have received. That is not the case for the data that a restore
+// omits by design, such as an external bucket or a store without a volume.
+func IsGap(o runtimev1.Omission) bool {
+	return slices.Contains([]string{NoSuchStore, NotInBackup, OtherHostname, KeptOnHome, DumpDoesNotFit, SnapshotIgnored}, o.Reason)
+}
 
 // Has reports whether a restore has gaps.
-func Has(p backupv1.Progress) bool { return len(p.NotIncluded)+len(p.FailedChecks) > 0 }
+func Has(p backupv1.Progress) bool {
+	return len(p.FailedChecks) > 0 || slices.ContainsFunc(p.NotIncluded, IsGap)
+}
 
 // Result returns the reason and the message of a completed restore. source describes the backup, and must not contain a semicolon.
 func Result(source string, p backupv1.Progress) (xpv2.ConditionReason, string) {
@@ -50,13 +64,20 @@ func Result(source string, p backupv1.Progress) (xpv2.ConditionReason, string) {
 	}
 	message := strings.Join(slices.Concat(parts, p.Notes), separator)
 	switch {
-	case len(p.NotIncluded) > 0:
+	case slices.ContainsFunc(p.NotIncluded, IsGap):
 		return steading.ReasonPartiallyRestored, message
 	case len(p.FailedChecks) > 0:
 		return steading.ReasonDataCheckFailed, message
 	default:
 		return steading.ReasonRestored, message
 	}
+}
+
+// Reevaluated returns the result of a completed restore with the reason and the message for its current omissions and checks.
+func Reevaluated(p backupv1.Progress) backupv1.Progress {
+	source, _, _ := strings.Cut(p.Message, separator)
+	p.Reason, p.Message = Result(source, p)
+	return p
 }
 
 // Of returns the message about the gaps of an environment that was created from a backup. It returns "" if there are none.
@@ -77,7 +98,7 @@ func Lines(message string) []string {
 }
 
 // DataOf returns the name of the omission for a container's data in a directory.
-func DataOf(container, dir string) string { return "the data of " + container + " in " + dir }
+func DataOf(container, dir string) string { return dataPrefix + container + " in " + dir }
 
 // loginVariable matches the names of the variables that hold a database's user or password.
 var loginVariable = regexp.MustCompile(`PASS|USER|AUTH`)
@@ -97,6 +118,15 @@ func Settings(spec steading.EnvironmentSpec, store runtimev1.StoreReference) str
 	}
 	text, _ := json.Marshal(settings) //nolint:errchkjson // An API type always encodes as JSON.
 	return fmt.Sprintf("%.6x", sha256.Sum256(text))
+}
+
+// OwnerOf returns the name of the component or container that declares a store. It returns "" for a volume of the containers.
+func OwnerOf(spec steading.EnvironmentSpec, store runtimev1.StoreReference) string {
+	if store.Component != names.RuntimeContainer {
+		return store.Component
+	}
+	c, _ := containerOf(spec, store)
+	return c.Name
 }
 
 // containerOf returns the runtime or the service that declares a store.

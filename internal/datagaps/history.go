@@ -46,7 +46,7 @@ func (h History) Unresolved(p backupv1.Progress) backupv1.Progress {
 	later := slices.DeleteFunc(slices.Clone(h.restores), func(r restore) bool { return !p.CompletedAt.Before(r.CompletedAt) })
 	now := *p.DeepCopy()
 	now.NotIncluded = slices.DeleteFunc(now.NotIncluded, func(o runtimev1.Omission) bool {
-		return slices.ContainsFunc(later, func(r restore) bool { return h.replaces(r, o) })
+		return h.wasRemoved(o.Receiver) || slices.ContainsFunc(later, func(r restore) bool { return h.replaces(r, o) })
 	})
 	now.FailedChecks = slices.DeleteFunc(now.FailedChecks, func(c backupv1.FailedCheck) bool {
 		checkedAgain := slices.ContainsFunc(later, func(r restore) bool { return h.checks(r, c.StoreReference) })
@@ -59,23 +59,23 @@ func (h History) Unresolved(p backupv1.Progress) backupv1.Progress {
 		describes := func(c backupv1.FailedCheck) bool { return c.Message == note }
 		return slices.ContainsFunc(p.FailedChecks, describes) && !slices.ContainsFunc(now.FailedChecks, describes)
 	})
-	source, _, _ := strings.Cut(p.Message, separator)
-	now.Reason, now.Message = Result(source, now)
-	return now
+	return Reevaluated(now)
 }
 
-// OfRestores returns the results of the restores that still have gaps. It disregards the data that a restore omits by design, such as an
-// external bucket.
+// OfRestores returns the results of the restores that still have gaps.
 func (h History) OfRestores() (all []backupv1.Progress) {
-	unexpected := func(o runtimev1.Omission) bool {
-		return o.Reason == NoSuchStore || o.Reason == KeptOnHome || o.Reason == DumpDoesNotFit || o.Reason == SnapshotIgnored
-	}
 	for _, r := range h.restores {
-		if p := h.Unresolved(r.Progress); len(p.FailedChecks) > 0 || slices.ContainsFunc(p.NotIncluded, unexpected) {
+		if p := h.Unresolved(r.Progress); Has(p) {
 			all = append(all, p)
 		}
 	}
 	return all
+}
+
+// wasRemoved reports whether the environment no longer has the service or component that should have received omitted data.
+func (h History) wasRemoved(receiver string) bool {
+	return receiver != "" && !slices.ContainsFunc(h.spec.Containers(), func(c steading.Container) bool { return c.Name == receiver }) &&
+		!slices.ContainsFunc(h.spec.Components, func(c steading.Component) bool { return c.Name == receiver })
 }
 
 // isWhole reports whether a restore has covered all of the environment's data, so that its own gaps replace all earlier gaps.
@@ -85,7 +85,7 @@ func (h History) isWhole(r restore) bool {
 
 // replaces reports whether a later restore has loaded omitted data, or has reported the omission again.
 func (h History) replaces(r restore, o runtimev1.Omission) bool {
-	if o.Reason == KeptOnHome || o.Reason == SnapshotIgnored {
+	if strings.HasPrefix(o.Name, dataPrefix) {
 		return h.isWhole(r) || r.component == names.RuntimeContainer || strings.HasPrefix(o.Name, DataOf(r.service, ""))
 	}
 	return h.isWhole(r) || slices.ContainsFunc(r.Stores, func(s backupv1.StoreProgress) bool { return s.Describe() == o.Name }) ||

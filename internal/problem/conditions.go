@@ -1,5 +1,5 @@
 // Package problem defines which conditions of a claim are problems, and which problems are sent to a tenant's users. The commands why and
-// doctor, the notifications and the alerts share it, so that they agree.
+// doctor, the notifications and the metric steading_problems share it, so that they agree.
 package problem
 
 import (
@@ -13,7 +13,9 @@ import (
 )
 
 // intended lists the reasons for which a condition is false because the claim requests that. All other false conditions are problems.
-var intended = []xpv2.ConditionReason{steading.ReasonRecord, steading.ReasonPlanned, steading.ReasonNotExposed, steading.ReasonExpired, steading.ReasonDataKept}
+var intended = []xpv2.ConditionReason{
+	steading.ReasonRecord, steading.ReasonPlanned, steading.ReasonNotExposed, steading.ReasonExpired, steading.ReasonDataKept, steading.ReasonNoSchedule,
+}
 
 // warnsWhileTrue lists the reasons for which the message of a true condition describes a problem.
 var warnsWhileTrue = []xpv2.ConditionReason{
@@ -35,9 +37,18 @@ func Indicates(c xpv2.Condition) bool {
 	}
 }
 
+// IsIncompleteCopy reports whether a condition describes a copy that runs without some of its backup's data, or with a database that does
+// not work. Such a condition is true.
+func IsIncompleteCopy(c xpv2.Condition) bool {
+	return c.Type == steading.ConditionRestored && (c.Reason == steading.ReasonPartiallyRestored || c.Reason == steading.ReasonDataCheckFailed)
+}
+
 // TopicOf returns the topic under which a condition is sent, or "" if it is not sent. A failed environment is recognized by its phase
 // instead, because its conditions also report changes that were refused or rolled back.
 func TopicOf(c xpv2.Condition) Topic {
+	if IsIncompleteCopy(c) {
+		return CloneFailed
+	}
 	warns := c.Status == corev1.ConditionTrue && c.Type != steading.ConditionDeletionBlocked
 	if !Indicates(c) || warns || c.Status == corev1.ConditionUnknown || claimstatus.Of(c.Reason).Plugin != claimstatus.Failure {
 		return ""
@@ -48,13 +59,22 @@ func TopicOf(c xpv2.Condition) Topic {
 	case steading.ConditionDeletionSaved:
 		return FinalBackupFailed
 	case steading.ConditionDataKept:
-		if c.Reason == steading.ReasonRestoreUnfinished {
-			return RestoreInterrupted
+		return lossTopic(c.Reason)
+	case steading.ConditionVolumesHealthy:
+		if c.Reason == steading.ReasonSharedDiskFailing {
+			return SharedDiskFailing
 		}
-		return VolumeLost
+		return VolumeFailing
 	case steading.ConditionUpdated:
 		if c.Reason == steading.ReasonUpdateFailed {
 			return UpdateFailed
+		}
+		return ""
+	case steading.ConditionRestored:
+		return CloneFailed
+	case steading.ConditionDeployed, steading.ConditionComponentsDeployed:
+		if c.Reason == steading.ReasonRolledBack {
+			return ChangeRolledBack
 		}
 		return ""
 	case steading.ConditionDeletionBlocked:
@@ -70,14 +90,27 @@ func TopicOf(c xpv2.Condition) Topic {
 	}
 }
 
+func lossTopic(reason xpv2.ConditionReason) Topic {
+	switch reason {
+	case steading.ReasonRestoreUnfinished:
+		return RestoreInterrupted
+	case steading.ReasonKeysLost:
+		return KeysLost
+	default:
+		return VolumeLost
+	}
+}
+
 func backupTopic(reason xpv2.ConditionReason) Topic {
 	switch reason {
-	case steading.ReasonNoSchedule: // A Tenant may set spec.backup only for the backups before deletions.
-		return ""
 	case steading.ReasonExportFailed, steading.ReasonWindowMissed, steading.ReasonServerBroken, steading.ReasonHookFailed:
 		return BackupFailed
-	case steading.ReasonBundleShrunk:
+	case steading.ReasonBundleShrunk, steading.ReasonDataOmitted:
 		return BackupShrunk
+	case steading.ReasonBackupHeld:
+		return BackupHeld
+	case steading.ReasonBackupsOverdue:
+		return BackupsOverdue
 	case steading.ReasonRehearsalFailed:
 		return RehearsalFailed
 	case steading.ReasonStoreNearlyFull:

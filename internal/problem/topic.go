@@ -4,8 +4,6 @@ import (
 	"time"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // A Topic is a kind of problem that is sent. Topics are values of a metric's label, so they keep their names.
@@ -15,6 +13,9 @@ type Topic string
 const (
 	VolumeLost          Topic = "VolumeLost"
 	RestoreInterrupted  Topic = "RestoreInterrupted"
+	KeysLost            Topic = "KeysLost"
+	SharedDiskFailing   Topic = "SharedDiskFailing"
+	VolumeFailing       Topic = "VolumeFailing"
 	EnvironmentExpiring Topic = "EnvironmentExpiring"
 	StoreNearlyFull     Topic = "StoreNearlyFull"
 	BackupsBlocked      Topic = "BackupsBlocked"
@@ -24,10 +25,14 @@ const (
 	CredentialExpiring  Topic = "CredentialExpiring" //nolint:gosec // A topic, not a credential.
 	InvitationExpiring  Topic = "InvitationExpiring"
 	BackupShrunk        Topic = "BackupShrunk"
+	BackupHeld          Topic = "BackupHeld"
+	BackupsOverdue      Topic = "BackupsOverdue"
 	RehearsalFailed     Topic = "RehearsalFailed"
 	BackupFailed        Topic = "BackupFailed"
 	FinalBackupFailed   Topic = "FinalBackupFailed"
+	CloneFailed         Topic = "CloneFailed"
 	UpdateFailed        Topic = "UpdateFailed"
+	ChangeRolledBack    Topic = "ChangeRolledBack"
 	DeletionBlocked     Topic = "DeletionBlocked"
 	EnvironmentFailed   Topic = "EnvironmentFailed"
 )
@@ -35,9 +40,10 @@ const (
 // Topics lists all topics in the order of a message, which may omit its last lines. The loss of data comes first, and a cause comes before
 // the many problems that it can cause.
 var Topics = []Topic{
-	VolumeLost, RestoreInterrupted, EnvironmentExpiring, StoreNearlyFull, BackupsBlocked, RecoveryKitLate, ContextUnreachable, PoolBlocked,
-	CredentialExpiring, InvitationExpiring, BackupShrunk, RehearsalFailed, BackupFailed, FinalBackupFailed, UpdateFailed, DeletionBlocked,
-	EnvironmentFailed,
+	VolumeLost, RestoreInterrupted, KeysLost, SharedDiskFailing, VolumeFailing,
+	EnvironmentExpiring, StoreNearlyFull, BackupsBlocked, RecoveryKitLate, ContextUnreachable, PoolBlocked,
+	CredentialExpiring, InvitationExpiring, BackupShrunk, BackupsOverdue, BackupHeld, RehearsalFailed, BackupFailed, FinalBackupFailed,
+	CloneFailed, UpdateFailed, ChangeRolledBack, DeletionBlocked, EnvironmentFailed,
 }
 
 const day = 24 * time.Hour
@@ -48,7 +54,7 @@ const ExpiryNotice = 3 * day
 // Delay returns how long a problem must last before it is sent.
 func (t Topic) Delay() time.Duration {
 	switch t {
-	case EnvironmentFailed, ContextUnreachable, PoolBlocked, BackupsBlocked:
+	case EnvironmentFailed, ContextUnreachable, PoolBlocked, BackupsBlocked, CloneFailed, ChangeRolledBack:
 		return 10 * time.Minute
 	case CredentialExpiring: // A short-lived credential is usually rotated just before it expires.
 		return 10 * time.Minute
@@ -77,9 +83,4 @@ const kitGrace = time.Hour
 // KitIsLate reports whether a recovery kit is overdue. kit may be nil.
 func KitIsLate(kit *backupv1.RecoveryKitStatus, now time.Time) bool {
 	return kit != nil && kit.Next != nil && now.Sub(kit.Next.Time) > kitGrace
-}
-
-// IsDisposable reports whether an environment is meant to expire: a preview, the sandbox of a coding agent, or a builder.
-func IsDisposable(e *steading.Environment) bool {
-	return e.Annotations[names.AnnotationPullRequest] != "" || e.Labels[names.LabelAgent] != "" || e.Spec.Builder != nil
 }

@@ -46,6 +46,9 @@ type Decision struct {
 
 // Decide returns which of the candidates may be deleted together.
 func (s *State) Decide(cause Cause, candidates []Backup) Decision {
+	if !s.hasFactsFor(cause) {
+		return Decision{Objections: []string{"the objects that may need the backups have not been read"}}
+	}
 	d := decider{State: s, cause: cause, going: map[Backup]bool{}, bundles: map[string]bool{}, inBucket: map[string][]string{}}
 	for _, id := range slices.Sorted(maps.Keys(s.Needs)) {
 		for _, base := range s.Needs[id] {
@@ -87,6 +90,8 @@ type decider struct {
 	bundles map[string]bool
 	// inBucket maps a bundle to the bundles in the bucket that depend on it.
 	inBucket map[string][]string
+	// unrecorded holds the backups before and after each new loss. It is nil until it is needed.
+	unrecorded map[Backup]bool
 }
 
 // objection returns why a backup must stay, or "".
@@ -106,6 +111,10 @@ func (d *decider) objection(b Backup) string {
 		return "it is unfinished"
 	case b.Notice != nil && b.Notice.Until.After(d.Now):
 		return "its notice has not ended"
+	case d.isHeld(b), d.showsNewLoss(b), d.hasNewAcceptance(b):
+		return "it is held"
+	case d.isWaitedFor(b):
+		return "an environment waits for it"
 	case d.isAwaited(b):
 		return "its missing files may still arrive"
 	case d.cause.deletesExport() && slices.ContainsFunc(d.indexed().byExport[b.Export], func(other Backup) bool { return !d.going[other] }):
@@ -113,6 +122,18 @@ func (d *decider) objection(b Backup) string {
 	default:
 		return d.objectionOfCause(b)
 	}
+}
+
+// showsNewLoss reports whether a backup is needed to record a loss.
+func (d *decider) showsNewLoss(b Backup) bool {
+	if d.unrecorded == nil {
+		d.unrecorded = map[Backup]bool{}
+		for _, l := range d.newLosses() {
+			d.unrecorded[l.before] = true
+			d.unrecorded[l.after] = true
+		}
+	}
+	return d.unrecorded[b]
 }
 
 func (d *decider) objectionOfCause(b Backup) string {
@@ -126,7 +147,7 @@ func (d *decider) objectionOfCause(b Backup) string {
 			return ""
 		case end.IsZero() || end.After(d.Now):
 			return "it has not expired"
-		case d.NeedsNotice(b):
+		case d.needsNotice(b):
 			return "it is overdue, and has had no notice"
 		}
 		return ""
@@ -134,9 +155,12 @@ func (d *decider) objectionOfCause(b Backup) string {
 		switch o := b.Obsolescence; {
 		case !end.IsZero():
 			return "it stays until its date"
+		case d.tenant.NoOwnSchedule && b.Sealed() && (o == nil || !o.DefaultsApply):
+			// Without a schedule, earlier releases took no backup that could have displaced it.
+			return "it is older than the platform's backup defaults"
 		case !b.Sealed() || d.isMissing(b):
 			return ""
-		case o != nil && o.TenantUID != d.TenantUID:
+		case o != nil && o.TenantUID != d.tenant.UID:
 			return "another Tenant took it"
 		case !b.Good():
 			return ""
@@ -187,9 +211,9 @@ func (d *decider) dependent(b Backup) string {
 	return ""
 }
 
-func (d *decider) reader(b Backup) *Reader {
-	for i := range d.Readers {
-		r := &d.Readers[i]
+func (d *decider) reader(b Backup) *reader {
+	for i := range d.readers {
+		r := &d.readers[i]
 		if d.cause == Named && r.Until.IsZero() && r.selects(b) || d.cause != Named && d.holds(r, b) && (r.Until.IsZero() || r.Until.After(d.Now)) {
 			return r
 		}
@@ -230,15 +254,15 @@ func (s *State) awaitsRemoval(b Backup) bool {
 		return false
 	}
 	leaving := claim.DeletionTimestamp != nil || claim.Status.Phase == steading.EnvironmentExpired || claim.Status.Schedule.Is(steading.ScheduleExpired)
-	return leaving && slices.ContainsFunc(s.Releases, func(r runtimev1.Release) bool {
+	return leaving && slices.ContainsFunc(s.releases, func(r runtimev1.Release) bool {
 		id := r.Spec.ForProvider.Identity
 		return Key{names.TenantNamespace(id.Tenant), id.Environment} == b.Key()
 	})
 }
 
 func (s *State) claim(key Key) *steading.Environment {
-	for i := range s.Claims {
-		if c := &s.Claims[i]; c.Name == key.Name && c.Namespace == key.Namespace {
+	for i := range s.claims {
+		if c := &s.claims[i]; c.Name == key.Name && c.Namespace == key.Namespace {
 			return c
 		}
 	}

@@ -10,17 +10,16 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 )
 
-// DefaultPeriod is the value of spec.backup.keepObsolete that doctor suggests. It is the minimum age of a leftover if the field is not set.
-const DefaultPeriod steading.Period = "30d"
-
-// Leftovers returns the backups of a tenant that doctor advises deleting. s may cover several tenants.
-func Leftovers(s State, tenant *steading.Tenant, events []runtimev1.UsageEvent) []Backup {
+// Leftovers returns the backups of a tenant that doctor advises deleting.
+func (s *State) Leftovers(tenant *steading.Tenant, events []runtimev1.UsageEvent) []Backup {
 	namespace := names.TenantNamespace(tenant.Name)
+	s = new(*s) // The state may cover several tenants.
 	s.index = nil
 	s.Backups = slices.DeleteFunc(slices.Clone(s.Backups), func(b Backup) bool { return b.Export.Namespace != namespace })
-	s.leftoverAge = cmp.Or(tenant.Spec.Backup.KeepObsolete, DefaultPeriod).Duration()
+	s.leftoverAge = cmp.Or(backupdefaults.KeepObsolete(tenant.Spec.Backup), backupdefaults.KeepObsolete(nil)).Duration()
 	s.adoptFrom = tenant.Annotations[names.AnnotationAdoptFrom]
 	s.deleted = map[Key]time.Time{}
 	for _, e := range events {
@@ -73,8 +72,8 @@ func (s *State) heirOf(b Backup) *steading.Environment {
 	if c := s.claim(b.Key()); c != nil && (c.Status.Phase != steading.EnvironmentExpired || deleted.IsZero()) {
 		return c
 	}
-	for i := range s.Claims {
-		c := &s.Claims[i]
+	for i := range s.claims {
+		c := &s.claims[i]
 		cloned := c.Namespace == b.Export.Namespace && c.Spec.From != nil && c.Spec.From.Environment == b.Name
 		if cloned && !deleted.IsZero() && !c.CreationTimestamp.Time.Before(deleted) && c.Status.Phase != steading.EnvironmentExpired {
 			return c

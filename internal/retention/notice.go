@@ -1,6 +1,7 @@
 package retention
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +23,19 @@ func GiveNotice(e *v1alpha1.EnvironmentExport, at time.Time) {
 	}
 }
 
+// GiveOverdueNotices gives a notice to each backup that needs one, and returns those of the backups whose date it has postponed.
+func (s *State) GiveOverdueNotices() (postponed []Backup) {
+	overdue := slices.DeleteFunc(slices.Clone(s.Backups), func(b Backup) bool { return !s.needsNotice(b) && !s.hasWaitEnded(b) })
+	for _, b := range overdue {
+		GiveNotice(b.EnvironmentExport, s.Now)
+		b.Notice.Overdue = true
+		if b.Notice.Until.Time.Equal(b.End()) {
+			postponed = append(postponed, b)
+		}
+	}
+	return postponed
+}
+
 // CorrectNotice withdraws a notice that seems to have been given in the future, and gives it again now. It is the current clock that may be
 // wrong, so the notice is given once more if the clock returns to the days of the withdrawn one.
 func CorrectNotice(e *v1alpha1.EnvironmentExport, now time.Time) {
@@ -39,9 +53,9 @@ func CorrectNotice(e *v1alpha1.EnvironmentExport, now time.Time) {
 	}
 }
 
-// NeedsNotice reports whether a backup should have been deleted more than an hour ago, so that its users may have had no chance to react.
+// needsNotice reports whether a backup should have been deleted more than an hour ago, so that its users may have had no chance to react.
 // A date gets only one notice. No notice is needed if a newer backup would outlast it.
-func (s *State) NeedsNotice(b Backup) bool {
+func (s *State) needsNotice(b Backup) bool {
 	end := b.End()
 	if !b.Sealed() || end.IsZero() || s.isMissing(b) || b.Notice != nil && b.Notice.Until.Time.Equal(end) {
 		return false
@@ -75,8 +89,11 @@ func (s *State) due(b Backup, visited map[Backup]bool) time.Time {
 	}
 	visited[b] = true
 	due := b.End()
-	for i := range s.Readers {
-		switch r := &s.Readers[i]; {
+	if w := s.WaitFor(b); w != nil {
+		due = latest(due, w.Until)
+	}
+	for i := range s.readers {
+		switch r := &s.readers[i]; {
 		case !s.holds(r, b):
 		case r.Until.IsZero():
 			return never

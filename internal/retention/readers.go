@@ -11,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Reader is a clone or a restore that still needs a backup.
-type Reader struct {
+// A reader is a clone or a restore that still needs a backup.
+type reader struct {
 	// Name describes the reader for a message, and Cancel is the command that cancels it.
 	Name, Cancel string
 	// Until is zero for an unfinished reader. For a failed clone, it is when a retry can no longer rely on the backup.
@@ -26,8 +26,8 @@ type Reader struct {
 	refused bool
 }
 
-// ReadersOf returns the readers among restores and clones. Pass those of all tenants, because a tenant can adopt another tenant's backups.
-func ReadersOf(restores []v1alpha1.TenantRestore, origins []v1alpha1.Origin) (all []Reader) {
+// readersOf returns the readers among restores and clones.
+func readersOf(restores []v1alpha1.TenantRestore, origins []v1alpha1.Origin) (all []reader) {
 	for i := range restores {
 		all = append(all, readersOfRestore(&restores[i])...)
 	}
@@ -49,7 +49,7 @@ func ReadersOf(restores []v1alpha1.TenantRestore, origins []v1alpha1.Origin) (al
 	return all
 }
 
-func readersOfRestore(restore *v1alpha1.TenantRestore) (all []Reader) {
+func readersOfRestore(restore *v1alpha1.TenantRestore) (all []reader) {
 	add := func(p *v1alpha1.Progress, environment string) {
 		if !p.Phase.Final() && !restore.Status.Phase.Final() {
 			r := newReader(p, restore.Spec.From, Key{restore.Namespace, environment})
@@ -67,25 +67,30 @@ func readersOfRestore(restore *v1alpha1.TenantRestore) (all []Reader) {
 	return all
 }
 
-func newReader(p *v1alpha1.Progress, from steading.BackupSource, target Key) Reader {
+func newReader(p *v1alpha1.Progress, from steading.BackupSource, target Key) reader {
 	source := Key{target.Namespace, cmp.Or(from.Environment, target.Name)}
 	if from.Tenant != "" {
 		source.Namespace = names.TenantNamespace(from.Tenant)
 	}
-	return Reader{bundle: p.Bundle, source: source, export: from.Export, refused: p.Reason == steading.ReasonBundleRefused}
+	return reader{bundle: p.Bundle, source: source, export: from.Export, refused: p.Reason == steading.ReasonBundleRefused}
 }
 
 // selects reports whether the reader has accepted a backup, or has requested it by name.
-func (r *Reader) selects(b Backup) bool {
+func (r *reader) selects(b Backup) bool {
 	if r.bundle != "" {
 		return r.bundle == b.Bundle
 	}
+	return !r.refused && r.source == b.Key() && b.isNamed(r.export)
+}
+
+// isNamed reports whether a backup belongs to the named export.
+func (b Backup) isNamed(export string) bool {
 	original, _, _ := names.BundleOf(b.Bundle) // A rediscovered backup's TenantExport has another name.
-	return !r.refused && r.source == b.Key() && r.export != "" && (r.export == b.Export.Name || r.export == original)
+	return export != "" && (export == b.Export.Name || export == original)
 }
 
 // holds reports whether the reader delays the automatic deletion of a backup.
-func (s *State) holds(r *Reader, b Backup) bool {
+func (s *State) holds(r *reader, b Backup) bool {
 	obsolete := b.Obsolescence != nil && b.Obsolescence.Since != nil
 	switch {
 	case r.selects(b):

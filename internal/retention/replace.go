@@ -21,10 +21,10 @@ func (d *decider) isReplaced(b Backup) bool {
 	})
 }
 
-// succeeds reports whether newer is a later good backup, which everybody who can open b can also open.
+// succeeds reports whether newer is a later good backup that omits nothing which b has, and which everybody who can open b can also open.
 func (s *State) succeeds(newer, b Backup) bool {
 	return newer.Good() && newer.SafetyOf == "" && newer.Began().After(b.Began()) && !clockskew.InFuture(newer.Began(), s.Now) &&
-		opensWith(newer.Encryption, b.Encryption) && !s.isMissing(newer) &&
+		opensWith(newer.Encryption, b.Encryption) && !s.isMissing(newer) && len(newOmissions(newer, b)) == 0 &&
 		(s.Stored == nil || !slices.ContainsFunc(newer.bases(), func(id string) bool { return !s.Stored[id] }))
 }
 
@@ -49,9 +49,9 @@ func (s *State) lastsAsLong(newer, b Backup) bool {
 	return !b.End().IsZero() && !end.Before(b.End())
 }
 
-// isOutlasted reports whether a newer backup of the same environment remains after the given time.
+// isOutlasted reports whether a newer backup of the same environment has all of b's data, and remains after the given time.
 func (s *State) isOutlasted(b Backup, until time.Time) bool {
-	return slices.ContainsFunc(s.indexed().byKey[b.Key()], func(newer Backup) bool {
+	return len(b.Hold.Losses) == 0 && slices.ContainsFunc(s.indexed().byKey[b.Key()], func(newer Backup) bool {
 		end := newer.End()
 		return (end.IsZero() || end.After(until)) && s.succeeds(newer, b) && s.Owner(newer) == s.Owner(b)
 	})

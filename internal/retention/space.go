@@ -14,8 +14,8 @@ const (
 	Routine Worth = iota
 	// Requested is a backup that a user requested.
 	Requested
-	// BeforeShrink is a backup at least twice as large as its environment's newest backup. Data may have been lost since it was taken.
-	BeforeShrink
+	// BeforeLoss is a backup that has data which a later backup does not have, or that is at least twice as large as the newest one.
+	BeforeLoss
 )
 
 // WorthOf classifies a backup.
@@ -25,8 +25,8 @@ func (s *State) WorthOf(b Backup) Worth {
 		return s.succeeds(n, b) && n.Export.Spec.Files == b.Export.Spec.Files && s.Owner(n) == s.Owner(b)
 	})
 	switch {
-	case newest >= 0 && b.WholeSize > 0 && history[newest].WholeSize <= b.WholeSize/2:
-		return BeforeShrink
+	case len(b.Hold.Losses) > 0, newest >= 0 && b.WholeSize > 0 && history[newest].WholeSize <= b.WholeSize/2:
+		return BeforeLoss
 	case !b.Scheduled:
 		return Requested
 	default:
@@ -35,8 +35,9 @@ func (s *State) WorthOf(b Backup) Worth {
 }
 
 // FreeSpace chooses stored backups whose deletion frees the wanted number of bytes, or as many as possible. It chooses by worth and then by
-// age, and a full backup only together with its incremental backups.
-func (s *State) FreeSpace(wanted int64) (chosen []Backup, size int64) {
+// age, and a full backup only together with its incremental backups. bundles holds the bundles in the store.
+func (s *State) FreeSpace(bundles map[string]bool, wanted int64) (chosen []Backup, size int64) {
+	s.Stored = bundles
 	stored := slices.DeleteFunc(slices.Clone(s.Backups), func(b Backup) bool { return !s.Stored[b.Bundle] })
 	deletable := s.Decide(Space, stored).Delete
 	groups, worth := map[Backup][]Backup{}, map[Backup]Worth{}

@@ -13,8 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Grace is the length of a notice. It is also how long a failed clone can be retried, and how long missing files are awaited.
@@ -77,27 +75,27 @@ type Key struct{ Namespace, Name string }
 // Key returns the key of the backup's environment.
 func (b Backup) Key() Key { return Key{b.Export.Namespace, b.Name} }
 
-// A State holds the facts on which the decisions rest. Do not change Backups after the first call of a method.
+// A State holds the facts on which the decisions rest. Build it with [ForController], [ForAdvice] or [ForOperator]. Any other State keeps
+// every backup. Do not change Backups after the first call of a method.
 type State struct {
 	Now time.Time
 	// Backups holds the result of [BackupsOf] for all TenantExports of one or more tenants.
 	Backups []Backup
-	Readers []Reader
-	// Claims and Releases belong to the same tenants. The causes Expiry and Failure need both, and Leftover needs the Claims.
-	Claims   []steading.Environment
-	Releases []runtimev1.Release
+	Dependents
 
 	// Stored holds the bundles that have a manifest in the bucket. If it is nil, the TenantExports are trusted.
 	Stored map[string]bool
 	// Needs maps bundles in the bucket to their bases. It adds the bundles that have no TenantExport.
 	Needs map[string][]string
 
-	// TenantUID is the UID of the Tenant's composite, for the cause Rotation.
-	TenantUID types.UID
 	// Uploading holds the folders that have changed too recently for the cause Abandoned.
 	Uploading map[string]bool
 
-	// [Leftovers] sets the following fields. deleted holds the last recorded deletion of each name. adoptFrom is the Tenant's annotation
+	// causes lists the causes for which the state has the facts.
+	causes []Cause
+	tenant Tenant
+
+	// [State.Leftovers] sets the following fields. deleted holds the last recorded deletion of each name. adoptFrom is the Tenant's annotation
 	// with the UIDs of the Tenants whose backups it has adopted.
 	deleted     map[Key]time.Time
 	leftoverAge time.Duration

@@ -11,52 +11,55 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Choice names the TenantExports of a seed's backups. The zero value means that the newest backup applies.
+// A Choice names the TenantExports of a seed's backups. The zero value means that the newest good backup applies.
 type Choice struct {
-	// Export is the newest backup that a user requested as files.
+	// Export is the newest backup that a user requested.
 	Export string
 	// Newer is the seed's newest good backup. It is empty if that backup is Export.
 	Newer string
 }
 
-// Choose returns the newest good backup of seed that a user requested as files, if the seed sets spec.backup.files or its Tenant sets
-// spec.backup.keepObsolete. Both fields are new in v0.9.0, so earlier installations keep using the newest backup.
+// Choose returns the newest backup of seed that a user requested, if the seed sets spec.backup.files and that backup has files. It never
+// returns an earlier request, because a later one may correct the data.
 //
-// An expired environment is not a seed, because a copy of it must recover its latest data. For the same reason, callers use the newest
-// backup of a deleted environment.
-func Choose(seed *steading.Environment, tenant steading.TenantBackup, exports []backupv1.TenantExport) Choice {
-	if !seed.Spec.Backup.GetFiles() && tenant.KeepObsolete == "" || seed.Status.Phase == steading.EnvironmentExpired {
+// An environment that has expired or is being deleted is not a seed, because a copy of it must recover its latest data.
+func Choose(seed *steading.Environment, exports []backupv1.TenantExport) Choice {
+	if !seed.Spec.Backup.GetFiles() || seed.Status.Phase == steading.EnvironmentExpired || seed.DeletionTimestamp != nil {
 		return Choice{}
 	}
-	all := goodBackups(seed, exports)
-	switch i := slices.IndexFunc(all, func(b backup) bool { return b.preferred }); {
-	case i < 0:
+	all := backupsOf(seed, exports)
+	i := slices.IndexFunc(all, func(b backup) bool { return b.requested })
+	if i < 0 || !all[i].good || !all[i].files {
 		return Choice{}
-	case i == 0:
-		return Choice{Export: all[0].export}
-	default:
-		return Choice{Export: all[i].export, Newer: all[0].export}
 	}
+	choice := Choice{Export: all[i].export}
+	if newer := slices.IndexFunc(all[:i], func(b backup) bool { return b.good }); newer >= 0 {
+		choice.Newer = all[newer].export
+	}
+	return choice
 }
 
 type backup struct {
 	export    string
 	asOf      time.Time
-	preferred bool
+	good      bool
+	requested bool
+	// files is true if the backup has the files of databases, and the platform has its key.
+	files bool
 }
 
-// goodBackups returns the good backups of seed, newest first. It omits safety copies, and the backups of earlier environments with the
+// backupsOf returns the finished backups of seed, newest first. It omits safety copies, and the backups of earlier environments with the
 // same name.
-func goodBackups(seed *steading.Environment, exports []backupv1.TenantExport) (all []backup) {
+func backupsOf(seed *steading.Environment, exports []backupv1.TenantExport) (all []backup) {
 	for _, x := range exports {
-		requested := x.Spec.Trigger == backupv1.TriggerRequest && x.Annotations[backupv1.AnnotationForClone] == ""
 		for _, e := range x.Status.Environments {
-			if e.Name != seed.Name || e.UID != seed.UID || !e.Good() || e.SafetyOf != "" {
+			if e.Name != seed.Name || e.UID != seed.UID || !e.Sealed() || e.SafetyOf != "" {
 				continue
 			}
 			all = append(all, backup{
-				export: x.Name, asOf: cmp.Or(e.DataAt, e.StartedAt, &x.CreationTimestamp).Time,
-				preferred: requested && x.Spec.Files && e.Encryption == nil, // The platform cannot load a backup without its key.
+				export: x.Name, asOf: cmp.Or(e.DataAt, e.StartedAt, &x.CreationTimestamp).Time, good: e.Good(),
+				requested: !e.Scheduled && x.Spec.Trigger != backupv1.TriggerSchedule && x.Annotations[backupv1.AnnotationForClone] == "",
+				files:     x.Spec.Files && e.Encryption == nil,
 			})
 		}
 	}

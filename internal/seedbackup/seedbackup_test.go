@@ -18,50 +18,55 @@ func requested(name string, second int64) backupv1.TenantExport {
 	return x
 }
 
-func TestOnlyARequestedFilesBackupReplacesTheSeed(t *testing.T) {
+func newSeed() *steading.Environment {
+	return &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Name: "seed", UID: "1"}, Spec: steading.EnvironmentSpec{Backup: &steading.EnvironmentBackup{Files: true}},
+	}
+}
+
+func TestNoBackupOlderThanTheNewestRequestIsChosen(t *testing.T) {
 	type export = backupv1.TenantExport
-	skipped, ignored := Choice{Export: "first", Newer: "second"}, Choice{Export: "first"}
+	skipped, ignored, newest := Choice{Export: "first", Newer: "second"}, Choice{Export: "first"}, Choice{}
 	for name, tc := range map[string]struct {
 		edit func(*export)
 		want Choice
 	}{
 		"requested as files":  {func(*export) {}, Choice{Export: "second"}},
-		"with dumps":          {func(x *export) { x.Spec.Files = false }, skipped},
-		"scheduled":           {func(x *export) { x.Spec.Trigger = backupv1.TriggerSchedule }, skipped},
+		"with dumps":          {func(x *export) { x.Spec.Files = false }, newest},
+		"found in the bucket": {func(x *export) { x.Spec = backupv1.TenantExportSpec{Trigger: backupv1.TriggerFound} }, newest},
+		"with a user's key":   {func(x *export) { x.Status.Environments[0].Encryption = &backupv1.Encryption{} }, newest},
+		"defective":           {func(x *export) { x.Status.Environments[0].Defect = &backupv1.Defect{} }, newest},
+		"scheduled":           {func(x *export) { x.Spec = backupv1.TenantExportSpec{Trigger: backupv1.TriggerSchedule} }, skipped},
 		"for a clone":         {func(x *export) { x.Annotations = map[string]string{backupv1.AnnotationForClone: "true"} }, skipped},
-		"with a user's key":   {func(x *export) { x.Status.Environments[0].Encryption = &backupv1.Encryption{} }, skipped},
 		"unfinished":          {func(x *export) { x.Status.Environments[0].Phase = backupv1.Verifying }, ignored},
-		"defective":           {func(x *export) { x.Status.Environments[0].Defect = &backupv1.Defect{} }, ignored},
 		"a safety copy":       {func(x *export) { x.Status.Environments[0].SafetyOf = "undo" }, ignored},
 		"another environment": {func(x *export) { x.Status.Environments[0].Name = "other" }, ignored},
 		"another UID":         {func(x *export) { x.Status.Environments[0].UID = "2" }, ignored},
 	} {
 		t.Run(name, func(t *testing.T) {
-			seed, second := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "seed", UID: "1"}}, requested("second", 2)
+			second := requested("second", 2)
 			tc.edit(&second)
-			if got := Choose(seed, steading.TenantBackup{KeepObsolete: "30d"}, []export{requested("first", 1), second}); got != tc.want {
+			if got := Choose(newSeed(), []export{requested("first", 1), second}); got != tc.want {
 				t.Errorf("got %+v, want %+v", got, tc.want)
 			}
 		})
 	}
 }
 
-func TestThePreferenceRequiresOneOfTheNewFields(t *testing.T) {
+func TestOnlyAnExistingSeedWithTheFieldPrefersFiles(t *testing.T) {
 	for name, tc := range map[string]struct {
-		backup *steading.EnvironmentBackup
-		tenant steading.TenantBackup
-		phase  steading.EnvironmentPhase
-		want   string
+		edit func(*steading.Environment)
+		want string
 	}{
-		"neither field":   {backup: &steading.EnvironmentBackup{Schedule: "@daily"}, tenant: steading.TenantBackup{KeepDeleted: "30d"}},
-		"the seed's":      {backup: &steading.EnvironmentBackup{Files: true}, want: "first"},
-		"the Tenant's":    {tenant: steading.TenantBackup{KeepObsolete: "30d"}, want: "first"},
-		"an expired seed": {backup: &steading.EnvironmentBackup{Files: true}, phase: steading.EnvironmentExpired},
+		"with the field":    {func(*steading.Environment) {}, "first"},
+		"without the field": {func(e *steading.Environment) { e.Spec.Backup = nil }, ""},
+		"expired":           {func(e *steading.Environment) { e.Status.Phase = steading.EnvironmentExpired }, ""},
+		"being deleted":     {func(e *steading.Environment) { e.DeletionTimestamp = new(metav1.Unix(2, 0)) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			seed := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "seed", UID: "1"}, Spec: steading.EnvironmentSpec{Backup: tc.backup}}
-			seed.Status.Phase = tc.phase
-			if got := Choose(seed, tc.tenant, []backupv1.TenantExport{requested("first", 1)}); got.Export != tc.want {
+			seed := newSeed()
+			tc.edit(seed)
+			if got := Choose(seed, []backupv1.TenantExport{requested("first", 1)}); got.Export != tc.want {
 				t.Errorf("got %+v, want %q", got, tc.want)
 			}
 		})

@@ -1,8 +1,6 @@
 package yamlstream
 
 import (
-	"errors"
-	"io"
 	"strings"
 	"testing"
 )
@@ -11,19 +9,17 @@ func TestDocumentsKeepsALastLineOfAnyLength(t *testing.T) {
 	for _, length := range []int{4, 4095, 4096, 4097, 8192} {
 		for _, end := range []string{"", "\n"} {
 			text := "a: 1\nb: " + strings.Repeat("x", length-len("b: "))
-			documents := Documents([]byte(text + end))
-			if got, err := documents.Read(); err != nil || string(got) != text+"\n" {
-				t.Errorf("last line of %d bytes and %q: got %d bytes and error %v, want %d bytes", length, end, len(got), err, len(text)+1)
-			}
-			if _, err := documents.Read(); !errors.Is(err, io.EOF) {
-				t.Errorf("last line of %d bytes and %q: got error %v after the only document, want EOF", length, end, err)
+			if got, err := Documents([]byte(text + end)); err != nil || len(got) != 1 || string(got[0]) != text+"\n" {
+				t.Errorf("last line of %d bytes and %q: got %d documents and error %v, want the whole text", length, end, len(got), err)
 			}
 		}
 	}
 }
 
-func TestDocumentsFindsNothingInEmptyText(t *testing.T) {
-	if got, err := Documents(nil).Read(); !errors.Is(err, io.EOF) {
-		t.Errorf("got %q and error %v, want EOF", got, err)
+func TestObjectsOmitsEmptyDocuments(t *testing.T) {
+	for text, want := range map[string]int{"": 0, "# a comment\n---\n{}\n---\nkind: A\n---\n{\"a\": 1}\n---\n": 2} {
+		if got, err := Objects([]byte(text)); err != nil || len(got) != want {
+			t.Errorf("%q: got %v and error %v, want %d objects", text, got, err, want)
+		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 )
 
 // A Target identifies the environment that a command in a project's directory acts on.
@@ -95,7 +95,7 @@ func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *stea
 		return nil, nil, err
 	}
 	stored, err = t.find(ctx, c, empty)
-	return empty, stored, err
+	return empty, c.Settled(ctx, stored), err
 }
 
 // ToChange is like [Target.Lookup], but rejects an environment that git manages, or that belongs to another project or to another user.

@@ -75,7 +75,7 @@ func (u *upCommand) Run(ctx context.Context, s *state) error {
 	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), WhySimulated: u.WhySimulated, Examples: u.Examples, Timeout: u.Timeout}, terminal.Print)
 	terminal.Stop()
 	if ctx.Err() != nil {
-		return errors.New("interrupted. The platform continues to start in the background: run `make down` to stop it")
+		return errors.New("interrupted. The platform continues to start in the background: run `make up` to wait for it. `make down` stops it, and erases all environments, volumes and backups")
 	}
 	if report != nil {
 		fmt.Println()

@@ -39,5 +39,5 @@ func describeNode(node local.Node, why string) string {
 		return "Pods run in real containers on this machine. Pods on the edge cluster are simulated."
 	}
 	return fmt.Sprintf("Pods are simulated, so there are no logs, shells or backups (%s).\n"+
-		"For real containers, run `make down` and then `make up`. They need either sudo (on Debian or Ubuntu) or docker (on any system).", why)
+		"For real containers, run `make down`, which erases all environments, volumes and backups, and then `make up`. They need either sudo (on Debian or Ubuntu) or docker (on any system).", why)
 }

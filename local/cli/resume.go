@@ -63,7 +63,7 @@ func (s *supervisor) resumeOrStart(ctx context.Context, o platform.Options) (*pl
 		err = errors.Join(local.RemoveCgroups(s.state.plane()), os.RemoveAll(s.state.platform()))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot clear the state of the previous platform: %w: run `make down`", err)
+		return nil, fmt.Errorf("cannot clear the state of the previous platform: %w: fix the cause, or run `make down`, which erases all environments, volumes and backups", err)
 	}
 	p, err := s.start(ctx, o)
 	if err != nil {

@@ -247,14 +247,14 @@ func (s *supervisor) install(ctx context.Context, req upRequest) message {
 func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node, whySimulated string) error {
 	if p := s.running(); p != nil {
 		if wanted != autoNode && wanted != s.node {
-			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first", wanted, s.node)
+			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first, which erases all environments, volumes and backups", wanted, s.node)
 		}
 		s.announce(s.pods)
 		return p.Install(ctx)
 	}
 	stopped := s.state.startedNode()
 	if stopped != "" && wanted != autoNode && wanted != stopped {
-		return fmt.Errorf("cannot switch to NODE=%s, because the stopped platform uses %s: resume it with NODE=%[2]s, or remove it and its data with `make down`", wanted, stopped)
+		return fmt.Errorf("cannot switch to NODE=%s, because the stopped platform uses %s: resume it with NODE=%[2]s, or run `make down`, which erases all environments, volumes and backups", wanted, stopped)
 	}
 	node, why, err := chooseNode(ctx, cmp.Or(stopped, wanted), s.announce)
 	if err != nil {

@@ -63,7 +63,7 @@ func printAccess(w io.Writer, r *report) {
 		line(w, "To sign in as a second user, run `kubectl steading invite ada --tenant globex`, and then `kubectl steading login 'LINK'`.")
 	}
 	for _, dir := range r.Damaged {
-		line(w, "The damaged state of an earlier platform is in "+shellword.QuoteIfNeeded(dir)+", until `make down`.")
+		line(w, "The damaged state of an earlier platform is in "+shellword.QuoteIfNeeded(dir)+". `make down` erases it, together with the current platform's data.")
 	}
 	printMissingBinaries(w, r)
 	line(w, "\nPaste these lines into your shell to use kubectl and `kubectl steading`:")

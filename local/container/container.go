@@ -113,10 +113,22 @@ func (c *Container) Runs(ctx context.Context) bool {
 	return running == "true"
 }
 
-// Exists reports whether docker has the container, which may be stopped.
-func (c *Container) Exists(ctx context.Context) bool {
-	_, err := docker(ctx, "inspect", "--type=container", "--format={{.Id}}", c.name)
-	return err == nil
+// Exists reports whether docker has the container, which may be stopped. It returns an error unless docker gives a definite answer, because
+// a daemon that is still starting has the container too.
+func (c *Container) Exists(ctx context.Context) (bool, error) {
+	switch _, err := docker(ctx, "inspect", "--type=container", "--format={{.Id}}", c.name); {
+	case err == nil:
+		return true, nil
+	case isMissing(err):
+		return false, nil
+	default:
+		return false, fmt.Errorf("cannot find out whether docker has a stopped platform: %w\n"+
+			"Start docker, and run `make up` again. If you no longer use docker, remove the directory %s", err, c.dir)
+	}
+}
+
+func isMissing(err error) bool {
+	return strings.Contains(strings.ToLower(err.Error()), "no such container")
 }
 
 // Resume starts the stopped container, which still has the platform's data and ports.
@@ -125,16 +137,13 @@ func (c *Container) Resume(ctx context.Context) error {
 		return err
 	}
 	if _, err := docker(ctx, "start", c.name); err != nil {
-		return fmt.Errorf("cannot start the docker container %s again: %w: fix the cause, or remove the platform and its data with `make down`", c.name, err)
+		return fmt.Errorf("cannot start the docker container %s again: %w: fix the cause, or run `make down`, which erases all environments, volumes and backups", c.name, err)
 	}
 	return nil
 }
 
-// Start replaces the container with a new one, which sees the source tree read-only.
+// Start creates the container, which sees the source tree read-only. It fails if the container exists.
 func (c *Container) Start(ctx context.Context, source string) error {
-	if err := c.Remove(ctx); err != nil {
-		return err
-	}
 	ports, err := freePorts(ctx)
 	if err != nil {
 		return err
@@ -162,10 +171,14 @@ func (c *Container) Start(ctx context.Context, source string) error {
 	}
 	run := command(ctx, append(args, "--", image, "-c", idle)...)
 	run.Stderr = os.Stderr // Show the progress of the image pull.
-	if err := run.Run(); err != nil {
-		return errors.Join(fmt.Errorf("cannot start a container from %s: %w: set %s to use another image", image, err, ImageVariable), c.Remove(ctx))
+	created, err := run.Output()
+	if err == nil {
+		return nil
 	}
-	return nil
+	if id := string(bytes.TrimSpace(created)); id != "" { // Docker prints the ID of a container that it has created, but could not start.
+		_, _ = docker(ctx, "rm", id) // On error, the next start resumes the empty container.
+	}
+	return errors.Join(fmt.Errorf("cannot start a container from %s: %w: set %s to use another image", image, err, ImageVariable), c.Forget())
 }
 
 // Launch runs a command of local/cmd/launch in the container.
@@ -230,19 +243,16 @@ func save(ctx context.Context, image, file string) error {
 	return err
 }
 
-// Remove stops the container, and removes it with the platform's data.
+// Remove stops the container, and removes it with the platform's data. Only make down may call it.
 func (c *Container) Remove(ctx context.Context) error {
-	if _, err := docker(ctx, "rm", "--force", "--volumes", c.name); err != nil && !strings.Contains(strings.ToLower(err.Error()), "no such container") {
+	if _, err := docker(ctx, "rm", "--force", "--volumes", c.name); err != nil && !isMissing(err) {
 		return fmt.Errorf("cannot remove the docker container %s: %w", c.name, err)
 	}
 	return os.RemoveAll(c.dir)
 }
 
-// Forget removes a stopped container and its directory when the next platform does not use docker. It ignores errors from docker.
-func (c *Container) Forget(ctx context.Context) error {
-	_, _ = docker(ctx, "rm", "--force", "--volumes", c.name) // Docker may be gone.
-	return os.RemoveAll(c.dir)
-}
+// Forget removes the directory of a container that does not exist, so that [Container.Started] returns false.
+func (c *Container) Forget() error { return os.RemoveAll(c.dir) }
 
 func command(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, "docker", args...) //nolint:gosec // The user's docker, with our arguments.

@@ -53,7 +53,7 @@ type machine struct {
 	say          func(string)
 }
 
-func thisMachine(ctx context.Context, box *container.Container) machine {
+func thisMachine(ctx context.Context, box *container.Container) (machine, error) {
 	_, noSudo := exec.LookPath("sudo")
 	m := machine{
 		linux: runtime.GOOS == "linux", hasPackages: hostcheck.HasPackages(), privileged: hostcheck.Privileged(), hasSudo: noSudo == nil,
@@ -62,14 +62,27 @@ func thisMachine(ctx context.Context, box *container.Container) machine {
 		agreesToSudo: func() bool { return agreesToSudo(ctx) },
 		say:          func(line string) { fmt.Println(line) },
 	}
-	switch {
-	case m.runsHere, m.runsInDocker:
-	case box.Started() && box.Exists(ctx):
-		m.stopped = nodeDocker
-	default:
-		m.stopped = hostcheck.StartedNode(stateDir())
+	if m.runsHere || m.runsInDocker {
+		return m, nil
 	}
-	return m
+	var err error
+	m.stopped, err = stoppedNode(ctx, box)
+	return m, err
+}
+
+// stoppedNode returns the value of NODE for the stopped platform, or "". It forgets a container that docker reports as missing.
+func stoppedNode(ctx context.Context, box *container.Container) (string, error) {
+	if !box.Started() {
+		return hostcheck.StartedNode(stateDir()), nil
+	}
+	switch exists, err := box.Exists(ctx); {
+	case err != nil:
+		return "", err
+	case exists:
+		return nodeDocker, nil
+	default:
+		return hostcheck.StartedNode(stateDir()), box.Forget()
+	}
 }
 
 // choose returns how to run the platform for a value of NODE.
@@ -80,11 +93,11 @@ func (m machine) choose(node string) (plan, error) {
 	case m.stopped != "" && node == nodeAuto:
 		return m.choose(m.stopped)
 	case m.stopped != "" && node != m.stopped:
-		return plan{}, fmt.Errorf("cannot switch to NODE=%s, because the stopped platform uses %s: resume it with `make up`, or remove it and its data with `make down`", node, m.stopped)
+		return plan{}, fmt.Errorf("cannot switch to NODE=%s, because the stopped platform uses %s: resume it with `make up`, or run `make down`, which erases all environments, volumes and backups", node, m.stopped)
 	case m.runsInDocker && node != nodeKWOK:
 		return plan{mode: inDocker}, nil
 	case m.runsInDocker, m.runsHere && node == nodeDocker:
-		return plan{}, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first", node)
+		return plan{}, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first, which erases all environments, volumes and backups", node)
 	case m.runsHere:
 		return plan{mode: updateRunning}, nil
 	case node == nodeDocker, !m.linux && node != nodeKWOK:

@@ -39,7 +39,7 @@ func TestWhereThePlatformRuns(t *testing.T) {
 		"a stopped platform needs sudo":      {"auto", func(m *machine) { m.stopped, m.docker, m.agreesToSudo = "containerd", works, nil }, withSudo, "runs sudo"},
 		"a stopped platform stays simulated": {"auto", func(m *machine) { m.stopped, m.privileged = "kwok", true }, simulated, ""},
 		"a stopped platform stays in docker": {"auto", func(m *machine) { m.stopped, m.privileged, m.docker = "docker", true, works }, inDocker, ""},
-		"no switch from a stopped platform":  {"kwok", func(m *machine) { m.stopped = "containerd" }, 0, "remove it and its data"},
+		"no switch from a stopped platform":  {"kwok", func(m *machine) { m.stopped = "containerd" }, 0, "erases all environments, volumes and backups"},
 		"a misspelt node":                    {"dokcer", func(*machine) {}, 0, "choose auto, containerd, docker or kwok"},
 	}
 	for name, tc := range cases {

@@ -63,18 +63,16 @@ func run(args []string) error {
 }
 
 func up(ctx context.Context, box *container.Container, node string) error {
-	m := thisMachine(ctx, box)
+	m, err := thisMachine(ctx, box)
+	if err != nil {
+		return err
+	}
 	return m.up(node, func(chosen plan) error {
 		if err := ctx.Err(); err != nil { // An interrupt at the prompt must not count as an answer.
 			return err
 		}
 		if !m.runsHere && !m.runsInDocker {
 			if err := checkMemory(ctx, chosen.mode); err != nil {
-				return err
-			}
-		}
-		if chosen.mode != inDocker && box.Started() {
-			if err := box.Forget(ctx); err != nil {
 				return err
 			}
 		}
@@ -117,9 +115,11 @@ func upWithContainers(ctx context.Context) error {
 }
 
 func upInDocker(ctx context.Context, box *container.Container) error {
-	switch {
+	switch exists, err := box.Exists(ctx); {
+	case err != nil:
+		return err
 	case box.Started() && box.Runs(ctx):
-	case box.Exists(ctx):
+	case exists:
 		if err := box.Resume(ctx); err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func upInDocker(ctx context.Context, box *container.Container) error {
 		if err != nil {
 			return err
 		}
-		fmt.Println("The platform runs in one privileged docker container, which `make down` removes.")
+		fmt.Println("The platform runs in one privileged docker container, which `make down` removes with all its data.")
 		if err := box.Start(ctx, source); err != nil {
 			return errors.Join(err, errors.New("`make up NODE=kwok` simulates pods and does not need docker"))
 		}

@@ -36,19 +36,7 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 	for _, o := range all {
 		replaced(o.Object, strings.NewReplacer("${STEADING_REGISTRY}", p.Registry.Host()).Replace)
 	}
-	if !p.real() && !slices.Contains(p.options.Providers, BackupProvider) {
-		removeBackups(all)
-	}
 	return all, nil
-}
-
-// removeBackups removes the Tenants' backup settings. Without provider-backup's CRDs, Crossplane cannot compose a Tenant that has them.
-func removeBackups(objects []*unstructured.Unstructured) {
-	for _, o := range objects {
-		if o.GetKind() == "Tenant" {
-			unstructured.RemoveNestedField(o.Object, "spec", "backup")
-		}
-	}
 }
 
 // applyFirst applies the examples in the subfolder "containers" with their tenants, and prints their URLs.

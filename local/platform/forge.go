@@ -53,7 +53,7 @@ func (f *Forge) Stop() {
 // for the existing jobs. On a platform with builds, it also sets up previews.
 func (p *Platform) StartForge(ctx context.Context) error {
 	if !p.real() {
-		return errors.New("cannot run jobs on simulated pods: run `make down`, and then `make up NODE=containerd`")
+		return errors.New("cannot run jobs on simulated pods: run `make down`, which erases all environments, volumes and backups, and then `make up NODE=containerd`")
 	}
 	p.began.Store(new(time.Now()))
 	if p.Forge == nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strconv"
 
@@ -70,7 +69,7 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 		"login", "--listen=127.0.0.1:" + strconv.Itoa(port), "--health=" + health, "--kubeconfig=" + kubeconfig, "--drain=0s",
 		"--url=" + p.Login(), "--api-server=" + server,
 	}
-	gate := runtimev1.GateSettings{LoginURL: p.Login(), MCP: p.servesMCP()}
+	gate := runtimev1.GateSettings{LoginURL: p.Login(), MCP: true}
 	if gate.MCP {
 		args = append(args, "--mcp")
 	}
@@ -86,12 +85,6 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 	settings.SetGroupVersionKind(runtimev1.GroupVersion.WithKind(runtimev1.ClusterProviderConfigKind))
 	settings.SetName(names.DefaultProviderConfig)
 	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": %s}}`, patch)))
-}
-
-// servesMCP reports whether the source tree's login service has the flag --mcp. The trees of releases before v0.7.0 do not.
-func (p *Platform) servesMCP() bool {
-	_, err := os.Stat(filepath.Join(p.source, "gate", "agentgrant"))
-	return err == nil
 }
 
 func (p *Platform) reserveLoginPort(ctx context.Context) (port int, err error) {

@@ -20,7 +20,6 @@ type pushed struct {
 	chartRepository, chartVersion string
 	components                    string // prefix of the charts of components
 	image                         string // without tag
-	plain                         bool   // true for an older release, which has no spec.allowedImages
 }
 
 // publish builds the packages, the charts and the canonical image, and pushes

@@ -195,12 +195,10 @@ func (p *Platform) runtimeConfig(pushed pushed) *unstructured.Unstructured {
 			"canonicalImage":     pushed.image,
 			"insecureRegistries": []any{p.Registry.Host()},
 			"allowedTargets":     allowed,
+			"allowedImages":      []any{"docker.io/library", p.Registry.Host()},
 			"components":         []any{map[string]any{"prefix": pushed.components}},
 		},
 	}}
-	if !pushed.plain {
-		_ = unstructured.SetNestedStringSlice(config.Object, []string{"docker.io/library", p.Registry.Host()}, "spec", "allowedImages")
-	}
 	if p.ingress != nil {
 		for field, value := range p.ingress.settings() {
 			_ = unstructured.SetNestedField(config.Object, value, "spec", field)

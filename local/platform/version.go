@@ -84,6 +84,6 @@ func Installed(a build.Artifact) string {
 func (p *Platform) pushedAs(a *build.Artifacts) pushed {
 	return pushed{
 		chartRepository: a.Chart.Repository, chartVersion: a.Chart.Tags[0], image: a.Image.Repository,
-		components: path.Join(p.Registry.Host(), repository, build.ComponentCharts), plain: a.Agent.Repository == "",
+		components: path.Join(p.Registry.Host(), repository, build.ComponentCharts),
 	}
 }

@@ -2,9 +2,7 @@ package build
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -14,10 +12,10 @@ import (
 	"github.com/Masterminds/semver/v3"
 	pkgmetav1 "github.com/crossplane/crossplane/apis/v2/pkg/meta/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 // The files in a package's directory that describe the package, for Crossplane and for users.
@@ -199,20 +197,12 @@ func decodeFile(file string, kinds []schema.GroupKind) ([]map[string]any, error)
 		return nil, err
 	}
 	var out []map[string]any
-	d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(b), 4096)
-	for {
-		u := &unstructured.Unstructured{}
-		switch err := d.Decode(&u.Object); {
-		case errors.Is(err, io.EOF):
-			return out, nil
-		case err != nil:
-			return nil, err
-		case len(u.Object) == 0:
-			continue
-		}
+	objects, err := yamlstream.Objects(b)
+	for _, u := range objects {
 		if gk := u.GroupVersionKind().GroupKind(); !slices.Contains(kinds, gk) {
 			return nil, fmt.Errorf("a %s is not allowed in this type of package: the allowed kinds are %v", gk, kinds)
 		}
 		out = append(out, u.Object)
 	}
+	return out, err
 }

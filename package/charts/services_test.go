@@ -141,8 +141,8 @@ func FuzzAServicesTextStaysText(f *testing.F) {
 		db := &spec.Services[0]
 		db.Args, db.Env = []string{text + "$(POSTGRES_PASSWORD)"}, append(db.Env, steading.ServiceVariable{Name: "A", Value: text})
 		c, want := deployments(t, withWorkloads(t, inputOf(t, spec, "x")))["db"].Spec.Template.Spec.Containers[0], strings.ReplaceAll(text, "$", "$$")
-		if variable := c.Env[len(c.Env)-1].Value; !slices.Equal(c.Args, []string{want + "$(POSTGRES_PASSWORD)"}) || variable != want {
-			t.Errorf("arguments %q, variable %q, want %q", c.Args, variable, want)
+		if variable := c.Env[len(c.Env)-1].Value; c.Command[len(c.Command)-1] != want+"$(POSTGRES_PASSWORD)" || variable != want {
+			t.Errorf("command %q, variable %q, want %q", c.Command, variable, want)
 		}
 	})
 }

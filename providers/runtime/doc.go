@@ -14,7 +14,7 @@
 //   - Quota: admission, minresources and usage.
 //   - Charts and images: charts, oci, render, imageconfig and legacychart.
 //   - Pods: stackpods, skipinit and trustbundle.
-//   - Volumes: volumetracking and retainedvolumes.
+//   - Volumes: volumetracking, retainedvolumes and upgradebackup.
 //   - Generated secrets: secretstore.
 //   - Clusters: clusterclient and deletionblockers.
 //   - The auth proxy: gateconfig and signingkey.

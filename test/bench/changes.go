@@ -314,7 +314,7 @@ func (p *servers) clone(ctx context.Context) (time.Duration, error) {
 	if err := p.expect(ctx, "exec stack/NAME-copy files -- wc -c /data/random", strconv.Itoa(clonedMiB*mebi)); err != nil {
 		return 0, err
 	}
-	_, err = p.timed(ctx, "delete stack/NAME-copy --yes")
+	_, err = p.timed(ctx, "delete stack/NAME-copy --yes --skip-backup")
 	return took, err
 }
 

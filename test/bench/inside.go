@@ -66,9 +66,10 @@ func (o *options) newBench(ctx context.Context, p *platform.Platform) (*bench, e
 
 // makeTenant creates a tenant with an ample quota, and waits until it is ready.
 func makeTenant(ctx context.Context, admin client.Client, name string) error {
-	x := harness.Tenant(name, steading.TenantSpec{Quota: steading.Quota{
+	x := harness.Tenant(name, harness.PublicByDefault(steading.TenantSpec{Quota: steading.Quota{
 		MaxEnvironments: ptr.To(int32(10000)), PerEnvironment: steading.MustResources("16", "36Gi", "72Gi"), Total: steading.MustResources("100000", "100000Gi", "100000Gi"),
-	}})
+	}}))
+	x.Spec.Backup = nil // Measure the defaults. Earlier releases also reject the values that turn them off.
 	if err := admin.Create(ctx, x); err != nil {
 		return err
 	}

@@ -183,7 +183,7 @@ func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, e
 		defer answer.Body.Close() //nolint:errcheck // A close error does not matter after reading.
 		events := bufio.NewScanner(answer.Body)
 		for events.Buffer(nil, 1<<20); events.Scan(); {
-			if line := events.Text(); strings.HasPrefix(line, "data:") {
+			if line := events.Text(); strings.HasPrefix(line, `data: "`) {
 				page.text.Store(&line)
 			}
 		}

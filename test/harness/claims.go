@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,8 +14,15 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Tenant returns a Tenant claim.
+// NoBackups returns the settings with which a Tenant turns off the nightly backups and the last backups.
+func NoBackups() *steading.TenantBackup {
+	return &steading.TenantBackup{Schedule: steading.NoBackupSchedule, KeepDeleted: steading.NoLastBackup}
+}
+
+// Tenant returns a Tenant claim. Without spec.backup, it gets [NoBackups]: another test may add backup storage to the platform, and a
+// deletion would then wait for a last backup, which simulated pods never complete.
 func Tenant(name string, spec steading.TenantSpec) *steading.Tenant {
+	spec.Backup = cmp.Or(spec.Backup, NoBackups())
 	return &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Spec: spec}
 }
 
@@ -29,13 +37,22 @@ func Environment(tenant, name string) *steading.Environment {
 	}
 }
 
-// NewTenant creates a tenant and waits until it is ready. The test's cleanup deletes it.
+// PublicByDefault returns a copy of a Tenant's spec that makes URLs public, unless the spec has settings for URLs. A test of the
+// platform's default access therefore passes an empty [steading.ExposePolicy].
+func PublicByDefault(spec steading.TenantSpec) steading.TenantSpec {
+	policy := *cmp.Or(spec.Environments, &steading.EnvironmentPolicy{})
+	policy.Expose = cmp.Or(policy.Expose, &steading.ExposePolicy{Access: steading.AccessPublic})
+	spec.Environments = &policy
+	return spec
+}
+
+// NewTenant creates a tenant with [PublicByDefault], and waits until it is ready. The test's cleanup deletes it.
 func (s *Suite) NewTenant(t *testing.T, name string, spec steading.TenantSpec) *steading.Tenant {
 	t.Helper()
 	if spec.DeletionPolicy == "" {
 		spec.DeletionPolicy = steading.DeletionDelete
 	}
-	x := Tenant(name, spec)
+	x := Tenant(name, PublicByDefault(spec))
 	s.Create(t, x)
 	Eventually(t, "tenant "+name+" ready", func(ctx context.Context) error {
 		if err := s.Reload(ctx, x); err != nil {

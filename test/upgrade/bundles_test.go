@@ -34,7 +34,7 @@ func (b *bundles) create(t *testing.T, release version) {
 	shell(t, "hello", runtime, "cd; head -c 2000000 /dev/urandom >large; echo first >notes; chmod 600 notes; echo old >gone")
 	b.full = b.backUp(t, release, "full", "").Bundle
 	shell(t, "hello", runtime, "cd; echo second >>notes; mkdir new; mv gone new/moved")
-	deltas := from.Since("v0.7.0")
+	deltas := fromPrevious()
 	if deltas { // A change in a file above 1 MiB is stored as a delta, in a bundle with schemaVersion 3.
 		shell(t, "hello", runtime, "cd; echo appended >>large")
 	}
@@ -43,7 +43,7 @@ func (b *bundles) create(t *testing.T, release version) {
 	}
 	b.saved = shell(t, "hello", runtime, describeHome)
 	t.Logf("the home has\n%s", b.saved)
-	if from.Since("v0.9.0") {
+	if fromPrevious() {
 		release.owner.Run(t, "restore", "globex/hello", "--from", "incremental")
 		b.awaitSafetyCopy(t)
 	}

@@ -3,5 +3,6 @@
 // users, a builder and a preview. It then upgrades the platform to this source tree, and uninstalls it as documented. It needs the tag
 // node, root on Debian 12, and the repository's history.
 //
-// It starts from the last release. The flag -from selects another release, and -rollback also downgrades and upgrades again.
+// It starts from the last release. The flag -from=v0.3.0 selects the oldest release with services, and -rollback also downgrades and
+// upgrades again.
 package upgrade

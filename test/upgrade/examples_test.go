@@ -5,6 +5,7 @@ package upgrade
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -18,16 +19,26 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// examples is the scenario of the release's example claims, unmodified. The other scenarios also use the examples' tenants, acme and
-// globex.
+// examples is the scenario of the release's example claims. The other scenarios also use the examples' tenants, acme and globex. The
+// operator keeps the URLs of acme public, as the changelog describes, and lets those of globex close.
 type examples struct{}
 
 func (examples) create(t *testing.T, _ version) {
 	_, err := suite.ApplyClaims(t.Context(), filepath.Join(oldTree, "cluster/examples"), 2*harness.Within)
 	must(t, err)
+	harness.Change(t, &suite, awaitTenant(t, "acme"), func(x *steading.Tenant) { x.Spec = harness.PublicByDefault(x.Spec) })
 }
 
-func (e examples) check(t *testing.T, installed version) { e.create(t, installed) }
+func (e examples) check(t *testing.T, installed version) {
+	e.create(t, installed)
+	if installed.tree == oldTree {
+		return
+	}
+	hello := suite.WaitFor(t, harness.Environment("globex", "hello"), "requires sign-in", func(e *steading.Environment) bool {
+		return harness.Ready(e) && e.Status.URL != "" && e.Status.Access == steading.AccessTeam
+	})
+	await(t, hello.Status.URL, nil, http.StatusUnauthorized)
+}
 
 // change expects Helm's history to continue from the release's last revision.
 func (examples) change(t *testing.T, _ version) {

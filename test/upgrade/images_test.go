@@ -19,10 +19,12 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -123,6 +125,11 @@ func awaitChart(t *testing.T, namespace string, v version) {
 				if strings.HasPrefix(c.Image, v.Agent.Repository) {
 					agents = append(agents, c.Image)
 				}
+			}
+		}
+		for _, d := range list(t, suite.Admin, &appsv1.DeploymentList{}, client.InNamespace(namespace)).Items {
+			if skipinit.Undo(&d) && strings.Contains(fmt.Sprint(d.Spec.Template.Spec.InitContainers), v.Agent.Tagged()) { // A quick start.
+				agents = append(agents, v.Agent.Tagged())
 			}
 		}
 		if !slices.Equal(slices.Compact(agents), []string{v.Agent.Tagged()}) {

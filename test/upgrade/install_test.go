@@ -8,10 +8,12 @@ import (
 	"slices"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/package/build"
@@ -21,11 +23,11 @@ import (
 // A version describes one side of the upgrade: the release, or this source tree.
 type version struct {
 	*build.Artifacts
-	// owner is an owner of the tenant globex, with this version's plugin. Only the scenarios since v0.3.0 have one.
+	// owner is an owner of the tenant globex, with this version's plugin.
 	owner harness.PluginUser
-	// member is a member of globex, with this version's plugin. Only the scenarios since v0.4.0 have one.
+	// member is a member of globex, with this version's plugin. It is unset in the upgrade from [oldest].
 	member harness.PluginUser
-	// operator is an operator of the platform, with this version's plugin. Only the scenarios since v0.5.0 have one.
+	// operator is an operator of the platform, with this version's plugin. It is unset in the upgrade from [oldest].
 	operator harness.PluginUser
 	// tree is the absolute path of the version's source tree.
 	tree string
@@ -64,12 +66,27 @@ func install(t *testing.T, v version) {
 			awaitOnly(t, pkg.Tagged(), client.InNamespace(local.CrossplaneNamespace), client.MatchingFields{"spec.serviceAccountName": process})
 		}
 	}
-	if from.Since("v0.3.0") {
-		awaitOnly(t, a.Gate.Tagged(), client.InNamespace(names.GateNamespace))
-	}
-	if from.Since("v0.5.0") {
+	awaitOnly(t, a.Gate.Tagged(), client.InNamespace(names.GateNamespace))
+	if fromPrevious() {
 		startLogin(t, v)
+	} else {
+		awaitMoves(t, v)
 	}
+}
+
+// awaitMoves waits until every environment has been deployed with a version's runtime chart.
+func awaitMoves(t *testing.T, v version) {
+	t.Helper()
+	harness.Eventually(t, "every environment has moved to "+v.Chart.Tagged(), func(context.Context) error {
+		for _, r := range list(t, suite.Admin, &runtimev1.ReleaseList{}).Items {
+			p, ready := r.Spec.ForProvider, r.GetCondition(xpv2.TypeReady)
+			moved := p.Chart.Version == v.Chart.Tags[0] && ready.Status == corev1.ConditionTrue && ready.ObservedGeneration == r.Generation
+			if p.Component == nil && !moved {
+				return fmt.Errorf("%s has chart %s, and the condition %+v", r.Name, p.Chart.Version, ready)
+			}
+		}
+		return nil
+	})
 }
 
 // startLogin runs a version's login service as make up does, in place of any other version's.

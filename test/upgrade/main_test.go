@@ -19,18 +19,26 @@ import (
 // thisTree and oldTree are the roots of the two source trees.
 const thisTree = "../.."
 
+// oldest is the oldest release with services.
+const oldest = "v0.3.0"
+
 var (
 	oldTree string
 	from    = released.Last()
 	suite   harness.Suite
 )
 
+// fromPrevious reports whether the upgrade starts from the previous release, and not from [oldest].
+func fromPrevious() bool { return from == released.Last() }
+
 func TestMain(m *testing.M) {
-	flag.Func("from", "version of the release to start from, instead of the last", func(version string) (err error) {
+	flag.Func("from", "start from "+oldest+" instead of the previous release", func(version string) (err error) {
+		if version != oldest && version != released.Last().Version {
+			return fmt.Errorf("the scenarios support only %s and %s", oldest, released.Last().Version)
+		}
 		from, err = released.Named(version)
 		return err
 	})
-	flag.BoolFunc("first", "start from the first release", func(string) error { return flag.Set("from", released.All[0].Version) })
 	flag.Parse()
 	os.Exit(run(m))
 }
@@ -56,7 +64,7 @@ func run(m *testing.M) int {
 		return 1
 	}
 	return suite.Run(m, platform.Options{
-		Name: "upgrade", Node: local.NodeContainerd, Source: oldTree, Edge: true, Addresses: from.Since("v0.3.0"), Backups: from.Since("v0.3.0"),
+		Name: "upgrade", Node: local.NodeContainerd, Source: oldTree, Edge: true, Addresses: true, Backups: true,
 	})
 }
 

@@ -18,13 +18,7 @@ import (
 
 // prepareRelease makes the only changes to the release's source tree. None of them affects a binary or a template.
 func prepareRelease() error {
-	return errors.Join(allowOlderKubernetes(), markPackages(), lowerRuntimeChart())
-}
-
-// allowOlderKubernetes lowers the Kubernetes version that the first release's chart requires. That chart requires a newer version than it
-// needs, and a newer version than the test cluster has.
-func allowOlderKubernetes() error {
-	return edit(filepath.Join(oldTree, "cluster/install/Chart.yaml"), strings.NewReplacer(">=1.35.0-0", ">=1.32.0-0").Replace)
+	return errors.Join(markPackages(), lowerRuntimeChart())
 }
 
 // markPackages gives each of the release's packages a different digest from this tree's, even if the binary is the same. On upgrade,

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
@@ -38,6 +41,9 @@ func (s sealed) create(t *testing.T, _ version) {
 // check deploys and deletes an environment, which requires the release's Ledger and its sealed credential to work.
 func (s sealed) check(t *testing.T, _ version) {
 	e := s.deploy(t, probe)
+	harness.Change(t, &suite, e, func(e *steading.Environment) { // The edge cluster's simulated pods cannot take a last backup.
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationSkipFinalExport, "true")
+	})
 	suite.Delete(t, e)
 	suite.WantGone(t, e)
 }

@@ -41,7 +41,7 @@ type stack struct {
 
 func (s *stack) create(t *testing.T, release version) {
 	file := strings.ReplaceAll(composeFile, "IMAGE", suite.Registry.Host()+"/local/busybox:1")
-	if !from.Since("v0.8.0") {
+	if !fromPrevious() {
 		file = strings.ReplaceAll(file, "STEADING_SECRET_KEY", "UNSET_KEY")
 	}
 	must(t, os.WriteFile(filepath.Join(s.dir, "compose.yaml"), []byte(file), 0o600))
@@ -52,7 +52,7 @@ func (s *stack) create(t *testing.T, release version) {
 	s.run(t, release, "up --expose web --access Owners --cpu 500m --memory 256Mi", "created")
 	s.inWeb(t, "echo socks >/data/index.html")
 	s.generated = s.inWeb(t, "echo $GENERATED")
-	if from.Since("v0.8.0") && !regexp.MustCompile(`^[0-9a-f]{32}\n$`).MatchString(s.generated) {
+	if fromPrevious() && !regexp.MustCompile(`^[0-9a-f]{32}\n$`).MatchString(s.generated) {
 		t.Fatalf("the generated secret is %q, want 32 hexadecimal digits", s.generated)
 	}
 	s.wantData(t)
@@ -61,7 +61,9 @@ func (s *stack) create(t *testing.T, release version) {
 }
 
 func (s *stack) check(t *testing.T, installed version) {
-	s.run(t, installed, "up", "unchanged")
+	if fromPrevious() { // The first up applies the settings that older plugins did not translate.
+		s.run(t, installed, "up", "unchanged")
+	}
 	s.wantData(t)
 	s.login.wantPage(t, "socks\n")
 }

@@ -24,6 +24,10 @@ import (
 // stored holds the state that an upgrade must not change, by kind and name.
 type stored map[string]string
 
+// closing lists the namespaces that are public only by the default of releases before v0.11.0. The upgrade redeploys their charts to close
+// their ports, which must restart no container.
+var closing = []string{"globex-web", "globex-hello", "globex-default", "globex-path", "globex-blog", names.EnvironmentNamespace(teamTenant, builderName)}
+
 // settled returns the [stored] state once it has stopped changing.
 func settled(t *testing.T, runner string) stored {
 	t.Helper()
@@ -31,10 +35,8 @@ func settled(t *testing.T, runner string) stored {
 		s := stored{}
 		s.addRecords(t)
 		s.addRunner(t, runner)
-		if from.Since("v0.3.0") {
-			s.addDays(t)
-			s.addComposeSecrets(t)
-		}
+		s.addDays(t)
+		s.addComposeSecrets(t)
 		s.addWorkloads(t, suite.Admin, "globex-web", "globex-hello", "globex-default", "globex-path", "globex-shop", "globex-blog")
 		s.addWorkloads(t, suite.Admin, names.EnvironmentNamespace(teamTenant, previewName), names.EnvironmentNamespace(teamTenant, builderName))
 		s.addWorkloads(t, suite.EdgeClient(t), "acme-dev", "acme-night", "acme-far")
@@ -112,10 +114,23 @@ func (s stored) addWorkloads(t *testing.T, c client.Client, namespaces ...string
 		for _, v := range list(t, c, &corev1.PersistentVolumeClaimList{}, in).Items {
 			s.add(t, "Volume", &v, v.Spec.VolumeName)
 		}
+		if slices.Contains(closing, namespace) {
+			continue
+		}
 		for _, r := range list(t, c, &corev1.SecretList{}, in, client.MatchingLabels{"owner": "helm"}).Items {
 			s.add(t, "Revision", &r, r.Labels["status"])
 		}
 	}
+}
+
+// lasting returns the state that the upgrade must not change. The upgrade from [oldest] redeploys each environment with a new chart.
+func (s stored) lasting() stored {
+	s = maps.Clone(s)
+	maps.DeleteFunc(s, func(key, _ string) bool {
+		kind, _, _ := strings.Cut(key, " ")
+		return !fromPrevious() && slices.Contains([]string{"Grant", "Container", "Revision"}, kind)
+	})
+	return s
 }
 
 // wantKinds expects the state to contain objects of the given kinds, so that the test does not compare empty states.

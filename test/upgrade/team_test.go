@@ -44,10 +44,14 @@ type team struct {
 
 func newTeam(t *testing.T) *team {
 	t.Helper()
-	suite.NewTenant(t, teamTenant, steading.TenantSpec{
-		Registry: &steading.Registry{Prefix: suite.Registry.Host() + "/" + teamTenant},
-		Builds:   &steading.Builds{Size: steading.MustResources("1", "512Mi", "500Mi"), StopAfterIdle: "12h"},
+	tenant := harness.Tenant(teamTenant, steading.TenantSpec{
+		DeletionPolicy: steading.DeletionDelete,
+		Registry:       &steading.Registry{Prefix: suite.Registry.Host() + "/" + teamTenant},
+		Builds:         &steading.Builds{Size: steading.MustResources("1", "512Mi", "500Mi"), StopAfterIdle: "12h"},
 	})
+	tenant.Spec.Backup = nil // The earlier release rejects the values that turn backups off.
+	suite.Create(t, tenant)
+	awaitTenant(t, teamTenant)
 	return &team{pull: openPullRequest(t)}
 }
 

@@ -28,6 +28,7 @@ import (
 // remain. This shows that this version removes the release's finalizers, and finds everything that the release created.
 func uninstallAsDocumented(t *testing.T) {
 	web, dev := suite.CompositeUID(t, "globex", "web"), suite.CompositeUID(t, "acme", "dev")
+	turnOffBackups(t)
 	setDeletionPolicy(t, "acme", steading.DeletionDelete)
 	setDeletionPolicy(t, "globex", steading.DeletionRetain)
 	reader := harness.Reader{Top: thisTree, Kubectl: suite.Kubectl(), Kubeconfig: suite.Plane.Kubeconfig()}
@@ -62,7 +63,7 @@ func uninstallAsDocumented(t *testing.T) {
 	})
 
 	reader.Run(t, commands...)
-	if from.Since("v0.5.0") { // The login service runs locally, so Helm has not installed its RBAC objects.
+	if fromPrevious() { // The login service runs locally, so Helm has not installed its RBAC objects.
 		must(t, suite.Plane.Supervisor.Stop(platform.LoginAccount))
 		reader.Run(t, "kubectl delete --filename cluster/install/login --ignore-not-found")
 	}
@@ -74,6 +75,23 @@ func uninstallAsDocumented(t *testing.T) {
 	if volumes := list(t, suite.Admin, &corev1.PersistentVolumeList{}).Items; len(volumes) > 0 {
 		t.Errorf("%d volumes are left", len(volumes))
 	}
+}
+
+// turnOffBackups turns off the last backups of all tenants, because the edge cluster's simulated pods cannot take any.
+func turnOffBackups(t *testing.T) {
+	t.Helper()
+	suite.WaitFor(t, harness.Environment("globex", "web"), "with the default last backup", func(e *steading.Environment) bool { return e.Status.KeepDeleted == "30d" })
+	for _, tenant := range list(t, suite.Admin, &steading.TenantList{}).Items {
+		harness.Change(t, &suite, &tenant, func(x *steading.Tenant) { x.Spec.Backup = harness.NoBackups() })
+	}
+	harness.Eventually(t, "no environment gets a last backup", func(context.Context) error {
+		for _, e := range list(t, suite.Admin, &steading.EnvironmentList{}).Items {
+			if e.Status.KeepDeleted != "" {
+				return errors.New(e.Name + " still has status.keepDeleted")
+			}
+		}
+		return nil
+	})
 }
 
 // setDeletionPolicy waits until the policy has reached the provider.

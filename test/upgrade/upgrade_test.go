@@ -48,37 +48,25 @@ func inTurn(t *testing.T, name string, step func(*testing.T)) {
 }
 
 // TestUpgrade checks that everything the release created keeps working under this version. No container is restarted, no one-off service is
-// run again, no chart is redeployed, no grant is changed and no usage is recorded. Finally, this version changes all objects, and is
-// uninstalled.
+// run again, no chart is redeployed outside the namespaces in [closing], no grant is changed and no usage is recorded. Finally, this version
+// changes all objects, and is uninstalled. The upgrade from [oldest] restarts the environments, which must keep their data.
 func TestUpgrade(t *testing.T) {
 	harness.Keep(t)
 	source, err := local.ModuleDir(t.Context())
 	must(t, err)
 	release, ours, ci := version{Artifacts: suite.Published(), tree: oldTree}, version{tree: source}, startForge(t)
-	all := stories{"Examples": examples{}, "Sealed": sealed{}, "Job": ci}
-	kinds := []string{"Environment", "Grant", "UsageEvent", "Container", "Volume", "Revision", "RunnerInstance", "RunnerPod"}
-	if from.Since("v0.2.0") {
-		all["Images"] = newOwnImages()
+	ours.owner = suite.PluginUser(t, "gina", "globex-admins")
+	release.owner = withReleasedPlugin(t, ours.owner)
+	all := stories{
+		"Examples": examples{}, "Sealed": sealed{}, "Job": ci, "Images": newOwnImages(),
+		"Stack": &stack{dir: t.TempDir()}, "Bundles": &bundles{}, "Usage": &usage{},
 	}
-	if from.Since("v0.3.0") {
-		ours.owner = suite.PluginUser(t, "gina", "globex-admins")
-		release.owner = withReleasedPlugin(t, ours.owner)
-		all["Stack"], all["Bundles"], all["Usage"] = &stack{dir: t.TempDir()}, &bundles{}, &usage{}
-		kinds = append(kinds, "ComposeSecret", "UsageDay")
-	}
-	if from.Since("v0.4.0") {
+	must(t, suite.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))
+	if fromPrevious() {
 		ours.member = suite.PluginUser(t, memberName)
 		release.member = release.on(ours.member)
 		all["Member"], all["Gitea"] = checkout{dir: t.TempDir()}, giteaPool{}
-	}
-	if from.Since("v0.7.0") {
-		all["Manifest"] = committedManifest{dir: t.TempDir()}
-	}
-	if from.Since("v0.8.0") {
-		all["ObjectStore"] = &objectStore{dir: t.TempDir()}
-	}
-	must(t, suite.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))
-	if from.Since("v0.5.0") {
+		all["Manifest"], all["ObjectStore"] = committedManifest{dir: t.TempDir()}, &objectStore{dir: t.TempDir()}
 		ours.operator = suite.PluginUser(t, "opal", "system:masters")
 		release.operator = release.on(ours.operator)
 		startLogin(t, release)
@@ -88,14 +76,14 @@ func TestUpgrade(t *testing.T) {
 
 	all.together(t, "Release", story.create, release)
 	before := settled(t, ci.runner)
-	before.wantKinds(t, kinds...)
+	before.wantKinds(t, "Environment", "Grant", "UsageEvent", "UsageDay", "Container", "Volume", "Revision", "RunnerInstance", "RunnerPod", "ComposeSecret")
 	ours.Artifacts = publish(t, ours.tree, release.Artifacts)
 
 	switchTo := func(name string, v version) {
 		inTurn(t, name, func(t *testing.T) {
 			install(t, v)
 			all.together(t, "Check", story.check, v)
-			if diff := cmp.Diff(before, settled(t, ci.runner)); diff != "" {
+			if diff := cmp.Diff(before.lasting(), settled(t, ci.runner).lasting()); diff != "" {
 				t.Errorf("-under the release, +now:\n%s", diff)
 			}
 		})

@@ -56,6 +56,10 @@ type BackupScheduleParameters struct {
 type BackupScheduleObservation struct {
 	steading.BackupStatus `json:",inline"`
 
+	// DefaultsSince is when the platform's backup defaults began to apply to the tenant. The default schedule starts then, and the default
+	// of keepObsolete deletes no Secret that was created earlier.
+	// +optional
+	DefaultsSince *metav1.Time `json:"defaultsSince,omitempty"`
 	// Scratch is the temporary environment into which the running rehearsal (a test restore) restores a backup.
 	// +optional
 	Scratch *Scratch `json:"scratch,omitempty"`

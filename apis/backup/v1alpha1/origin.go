@@ -27,7 +27,7 @@ type Origin struct {
 }
 
 // RetryAdvice is appended to the message of a failed Origin that cannot be retried.
-const RetryAdvice = "; to try again, delete the claim and apply it again"
+const RetryAdvice = "; to try again, delete the claim and apply it again (its backup keeps the data)"
 
 // OriginSpec is the desired state of the Origin.
 type OriginSpec struct {
@@ -44,6 +44,10 @@ type OriginStatus struct {
 	// AtProvider is the observed state.
 	// +optional
 	AtProvider Progress `json:"atProvider,omitempty"`
+	// Access is the widest access that the environment gets by default, because its source was no more open. It is set when the backup
+	// bundle is accepted.
+	// +optional
+	Access steading.Access `json:"access,omitempty"`
 	// SafetyExport names the export that backs up the contents of the environment's external buckets before the restore. The field is set
 	// once that export has been verified.
 	// +optional

@@ -139,6 +139,13 @@ type StoreProgress struct {
 	// WholeDataSize is the size in bytes of a full copy of the volume, before compression. In a restore, it is the number of bytes to load.
 	// +optional
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
+	// DiskBytes is the space that the data needs on a volume: the blocks of the files without their holes, or the size of the databases.
+	// It is absent if it is unknown.
+	// +optional
+	DiskBytes int64 `json:"diskBytes,omitempty"`
+	// Inodes is the number of files and directories in the copy of a volume.
+	// +optional
+	Inodes int64 `json:"inodes,omitempty"`
 	// DataSize is the number of bytes copied, before compression.
 	// +optional
 	DataSize int64 `json:"dataSize,omitempty"`

@@ -1,12 +1,14 @@
 package v1alpha1
 
 import (
+	"slices"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -135,7 +137,7 @@ type EnvironmentExport struct {
 	// FrozenMilliseconds is how long the processes of the runtime and the services were frozen.
 	// +optional
 	FrozenMilliseconds int64 `json:"frozenMilliseconds,omitempty"`
-	// Restarted explains why the runtime or services were restarted instead of frozen. Absent if none was restarted.
+	// Restarted explains which workloads were restarted instead of frozen, and why. Absent if none was restarted.
 	// +optional
 	Restarted string `json:"restarted,omitempty"`
 	// LockTimeouts is how often the export resumed the environment and started again, because a dump was waiting for a database lock.
@@ -145,8 +147,8 @@ type EnvironmentExport struct {
 	// VerifiedAt is when the whole backup was read back from the bucket and verified.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
-	// ExpiresAt is when the bundle will be deleted, unless notice.until is later. If it is absent, the retention policy or an operator
-	// deletes the bundle.
+	// ExpiresAt is when the bundle will be deleted, unless notice.until or hold.until is later. If it is absent, the retention policy or
+	// an operator deletes the bundle.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
 	// Obsolescence records when the Tenant's spec.backup.keepObsolete deletes a scheduled backup or a safety copy. Absent for other
@@ -156,6 +158,14 @@ type EnvironmentExport struct {
 	// Notice postpones every automatic deletion of a backup that was imported, rediscovered in the bucket, or found overdue.
 	// +optional
 	Notice *Notice `json:"notice,omitempty"`
+	// Hold postpones every automatic deletion of a backup that has data which later backups do not have, or that had a date before its
+	// environment was recreated.
+	// +optional
+	Hold Hold `json:"hold,omitzero"`
+	// MoveEndedAt is when the move that took this backup was finished or given up. The backup is held until seven days later. Absent
+	// while the move is unfinished, and for other backups.
+	// +optional
+	MoveEndedAt *metav1.Time `json:"moveEndedAt,omitempty"`
 	// MissingSince is when files of the backup were first missing from the bucket. The files may only be late, so this entry and the full
 	// backups that it depends on are retained for seven more days.
 	// +optional
@@ -165,6 +175,14 @@ type EnvironmentExport struct {
 	// +listType=atomic
 	// +optional
 	Lineage []types.UID `json:"lineage,omitempty"`
+	// InheritedUntil maps a deleted environment in lineage to the start time of the newest backup that was inherited from it. Later backups
+	// of that environment keep their dates. Absent for backups that were taken before v0.11.0.
+	// +optional
+	InheritedUntil map[types.UID]metav1.Time `json:"inheritedUntil,omitempty"`
+	// Objects lists the tenant's Secrets and ConfigMaps that the backup contains. Absent for backups that were taken before v0.11.0.
+	// +listType=atomic
+	// +optional
+	Objects []SavedObject `json:"objects,omitempty"`
 	// SafetyOf is set for a safety copy. It names the TenantRestore that took this backup before replacing the environment's data.
 	// +optional
 	SafetyOf string `json:"safetyOf,omitempty"`
@@ -180,6 +198,15 @@ type EnvironmentExport struct {
 // Good reports whether the backup is complete and can be restored.
 func (e *EnvironmentExport) Good() bool { return e.Phase == Complete && e.Defect == nil }
 
+// OmissionFilesChanged is the reason of an entry in notIncluded for a volume whose files changed while they were copied. The backup has the
+// volume, but its files are not from a single point in time.
+const OmissionFilesChanged = "FilesChanged"
+
+// Consistent reports whether each volume of the backup is from a single point in time.
+func (e *EnvironmentExport) Consistent() bool {
+	return !slices.ContainsFunc(e.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason == OmissionFilesChanged })
+}
+
 // Sealed reports whether the export finished and produced a bundle, even a defective one.
 func (e *EnvironmentExport) Sealed() bool { return e.Phase == Complete || e.Defect != nil }
 
@@ -194,6 +221,9 @@ func (e *EnvironmentExport) End() time.Time {
 	default:
 		return end
 	}
+	if e.Hold.Until != nil && e.Hold.Until.After(end) {
+		end = e.Hold.Until.Time
+	}
 	if e.Notice != nil && e.Notice.Until.After(end) {
 		return e.Notice.Until.Time
 	}
@@ -207,6 +237,57 @@ type Notice struct {
 	// Withdrawn is the previous value of until, if the platform's clock has moved back since then. It applies again if the clock returns.
 	// +optional
 	Withdrawn *metav1.Time `json:"withdrawn,omitempty"`
+	// Overdue is true if the notice was given because the backup should already have been deleted.
+	// +optional
+	Overdue bool `json:"overdue,omitempty"`
+}
+
+// A Hold retains a backup for longer than its date or the retention policy would.
+type Hold struct {
+	// Until is the earliest time of an automatic deletion. It is set only on the last backup before a loss, on an inherited backup, and on
+	// the backup of a move.
+	// +optional
+	Until *metav1.Time `json:"until,omitempty"`
+	// Losses lists the data that the backup has, and that a later backup does not have.
+	// +listType=atomic
+	// +optional
+	Losses []Loss `json:"losses,omitempty"`
+}
+
+// A Loss names data that is missing from a later backup.
+type Loss struct {
+	// Name of the volume, database, Secret or omission.
+	Name string `json:"name"`
+	// Reason is Omitted, Removed, Shrunk or Emptied.
+	Reason LossReason `json:"reason"`
+	// Reported is true if the Tenant's condition BackedUp reports the loss, for as long as the hold lasts and the data has not returned.
+	// +optional
+	Reported bool `json:"reported,omitempty"`
+}
+
+// A LossReason describes how data is missing from a later backup.
+type LossReason string
+
+// Reasons of losses.
+const (
+	// LossOmitted means that the later backup should have had the data, and lists it as not included.
+	LossOmitted LossReason = "Omitted"
+	// LossRemoved means that the environment no longer has the store, or no longer refers to the Secret.
+	LossRemoved LossReason = "Removed"
+	// LossShrunk means that a store has at most half of its size, or that a Secret has lost a key.
+	LossShrunk LossReason = "Shrunk"
+	// LossEmptied means that a store has at most a tenth of its size, or that a Secret has no keys left.
+	LossEmptied LossReason = "Emptied"
+)
+
+// A SavedObject describes a Secret or ConfigMap in a backup. It contains nothing that is derived from the values.
+type SavedObject struct {
+	// Name is the object's kind and name, such as "Secret app-key".
+	Name string `json:"name"`
+	// Keys holds a short digest of the name of each key.
+	// +listType=atomic
+	// +optional
+	Keys []string `json:"keys,omitempty"`
 }
 
 // Obsolescence is the state of a backup that no user requested. It is separate from expiresAt, because its period can be cancelled, and
@@ -231,6 +312,9 @@ type Obsolescence struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +optional
 	Period steading.Period `json:"period,omitempty"`
+	// DefaultsApply is true if the platform's backup defaults may delete the backup. It is false for backups from before v0.11.0.
+	// +optional
+	DefaultsApply bool `json:"defaultsApply,omitempty"`
 	// Since is when the period started. Absent while the backup still has a purpose.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`

@@ -74,8 +74,7 @@ type AccountStatus struct {
 	// +listMapKey=id
 	// +kubebuilder:validation:MaxItems=512
 	Sessions []AccountSession `json:"sessions,omitempty"`
-	// Epoch is a random value that is set at the first sign-in, and replaced when all sessions are revoked. While it is empty, the Account
-	// also accepts the sessions, cookies and tokens that Steading v0.5.0 issued.
+	// Epoch is a random value that is replaced when all sessions are revoked. It may be empty before the first such revocation.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Epoch string `json:"epoch,omitempty"`
@@ -84,7 +83,8 @@ type AccountStatus struct {
 	// +optional
 	// +listType=atomic
 	Groups []string `json:"groups,omitempty"`
-	// Ended lists the IDs of the sessions and sign-in links that v0.5.0 issued and that are no longer valid.
+	// Ended lists the IDs of the sessions and sign-in links that v0.5.0 issued and that are no longer valid. Only releases up to
+	// v0.10.0 read it, for example after a rollback.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256

@@ -180,7 +180,7 @@ type BoundaryObservation struct {
 	// +optional
 	// +listType=atomic
 	Blockers []string `json:"blockers,omitempty"`
-	// KeptVolumes are the volumes that are retained from removed components.
+	// KeptVolumes are the volumes that are retained after a change or the removal of a chart.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []steading.KeptVolume `json:"keptVolumes,omitempty"`

@@ -88,6 +88,9 @@ type ClusterObservation struct {
 	// itself.
 	// +optional
 	Credential string `json:"credential,omitempty"`
+	// RejectedCredential identifies the spec's credential in the same way, if it was tried and cannot replace the stored credential.
+	// +optional
+	RejectedCredential string `json:"rejectedCredential,omitempty"`
 	// CredentialWarning reports that the stored credential expires soon, and how to replace it.
 	// +optional
 	CredentialWarning string `json:"credentialWarning,omitempty"`

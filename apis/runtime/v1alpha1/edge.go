@@ -168,7 +168,7 @@ type EdgeObservation struct {
 	// Gate reports whether the routes lead to a gate that is ready. Absent if the Edge has no objects in the gate's namespace.
 	// +optional
 	Gate *Verdict `json:"gate,omitempty"`
-	// Closed is true while the hosts respond with 503 during a restore.
+	// Closed is true while the hosts respond with 503 during a restore, or have no routes because no gate can send that response.
 	// +optional
 	Closed bool `json:"closed,omitempty"`
 	// LastVisit is the last request that the gate has reported.

@@ -74,6 +74,9 @@ type HomeObservation struct {
 	// +optional
 	// +listType=atomic
 	Architectures []steading.ContextArchitectures `json:"architectures,omitempty"`
+	// BackupStorage is true if the platform has backup storage, so that the tenant gets the default backups. Written by admission.
+	// +optional
+	BackupStorage bool `json:"backupStorage,omitempty"`
 	// RecentUsageEvents are the tenant's last twenty usage events, newest first. Written by admission.
 	// +optional
 	// +listType=atomic

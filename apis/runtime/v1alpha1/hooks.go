@@ -48,7 +48,7 @@ type HookCall struct {
 type HookObservation struct {
 	HookReference `json:",inline"`
 
-	// State is Waiting (for a pod or a retry), Running, Stopping (the pod of a command that may still be running is being removed),
+	// State is Waiting (for a pod or a retry), Running, Stopping (a command that may still be running is being killed),
 	// Succeeded or Failed.
 	State HookState `json:"state"`
 	// Since is when the hook was first due.

@@ -49,6 +49,12 @@ type PlacementParameters struct {
 	Claim ClaimReference `json:"claim"`
 	// Request to decide on.
 	Request Request `json:"request"`
+	// FromBackup is true if the Environment had spec.from before it was placed.
+	// +optional
+	FromBackup bool `json:"fromBackup,omitempty"`
+	// StartEmpty is the value that the Environment's annotation steading.dev/start-empty had before it was placed.
+	// +optional
+	StartEmpty string `json:"startEmpty,omitempty"`
 }
 
 // A Request is the part of an environment's spec that admission decides on.
@@ -104,6 +110,9 @@ type Request struct {
 	// PlanFor names the environment of the same tenant for which a dry run is evaluated. Default: the Placement's own environment.
 	// +optional
 	PlanFor string `json:"planFor,omitempty"`
+	// PlanMove evaluates a dry run as a move: the environment in planFor is deleted, and is created again on the requested context.
+	// +optional
+	PlanMove bool `json:"planMove,omitempty"`
 	// RetainedVolumes lists the sizes in bytes of the volumes that use the environment's storage without being requested. Only a dry run
 	// has this field.
 	// +optional
@@ -217,6 +226,9 @@ type PlacementObservation struct {
 	// Exposure contains the DNS zone and the ingress settings of the granted context. Absent if the context has no ingress or no zone.
 	// +optional
 	Exposure *Exposure `json:"exposure,omitempty"`
+	// Outage is set while the platform cannot reach the granted context.
+	// +optional
+	Outage *steading.ContextOutage `json:"outage,omitempty"`
 	// Certificates is true if the platform issues TLS certificates for the hostnames on the granted context.
 	// +optional
 	Certificates bool `json:"certificates,omitempty"`
@@ -374,6 +386,9 @@ type TenantSettings struct {
 	// KeepDeleted is how long the backup that is taken before a deletion is retained. If it is absent, no such backup is taken.
 	// +optional
 	KeepDeleted steading.Period `json:"keepDeleted,omitempty"`
+	// DefaultBackupsSkipped is the reason why the platform's default backups skip the environment.
+	// +optional
+	DefaultBackupsSkipped steading.BackupSkipReason `json:"defaultBackupsSkipped,omitempty"`
 }
 
 // PlacementList is a list of placements.

@@ -164,7 +164,7 @@ type ReleaseComponent struct {
 	// namespace's default.
 	// +optional
 	DefaultMemory *resource.Quantity `json:"defaultMemory,omitempty"`
-	// KeepVolumes retains the component's volume claims and Secrets when it is uninstalled. A change redeploys nothing.
+	// KeepVolumes retains the component's Secrets when it is uninstalled, even if it has no volume. A change redeploys nothing.
 	// +optional
 	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }
@@ -233,6 +233,9 @@ type ReleaseObservation struct {
 	// Release deploys is a stop.
 	// +optional
 	Volumes *VolumeRecord `json:"volumes,omitempty"`
+	// LostKeys is set after a stop at which a Redis server could not save its keys. It is removed once the release has run for a day.
+	// +optional
+	LostKeys *LostKeys `json:"lostKeys,omitempty"`
 	// UnfinishedRestore is set while the environment's data is partially restored. Only the runtime's Release reports it.
 	// +optional
 	UnfinishedRestore *UnfinishedRestore `json:"unfinishedRestore,omitempty"`
@@ -259,6 +262,29 @@ type ReleaseObservation struct {
 	// FirstDeployedAt is when the release first became ready.
 	// +optional
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
+	// UpgradeBackup is the backup that precedes a change of a database's image. It is removed once the release runs again.
+	// +optional
+	UpgradeBackup UpgradeBackup `json:"upgradeBackup,omitzero"`
+	// RecordKey identifies the key with which Helm's records of the release are signed. If it is absent or names another key, the existing
+	// records are checked and signed once.
+	// +optional
+	RecordKey string `json:"recordKey,omitempty"`
+}
+
+// LostKeys describes a stop that discarded the recent keys of Redis servers.
+type LostKeys struct {
+	// Message names the services, and why they could not save.
+	Message string `json:"message"`
+	// At is when the stop began.
+	At metav1.Time `json:"at"`
+}
+
+// An UpgradeBackup is the backup that a Release takes before it changes a database's image.
+type UpgradeBackup struct {
+	// Export is the name of the TenantExport. It is recorded before the TenantExport is created.
+	Export string `json:"export"`
+	// Request is the digest of the request that needed the backup. A failed backup is retried immediately for another request.
+	Request string `json:"request"`
 }
 
 // MovedPrefix is a key prefix in Digests. If an image's tag has moved to another digest on the node, the new digest is stored under
@@ -287,8 +313,8 @@ type Deployed struct {
 	// ExtendedResources that the environment's class provided in this deployment.
 	// +optional
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
-	// Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
-	// was recorded before v0.7.0.
+	// Volumes names the PersistentVolumeClaims of the deployment's stack or component that contain data. Absent if there are none, or if
+	// the deployment was recorded before v0.7.0.
 	// +optional
 	// +listType=atomic
 	Volumes *[]string `json:"volumes,omitempty"` // A pointer keeps the type comparable.

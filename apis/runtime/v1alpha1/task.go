@@ -93,6 +93,10 @@ type TaskParameters struct {
 	// +listType=atomic
 	// +optional
 	Expected []StoreReference `json:"expected,omitempty"`
+	// Retained lists the retained volumes to create, so that a recreated environment gets their data too.
+	// +listType=atomic
+	// +optional
+	Retained []RetainedVolume `json:"retained,omitempty"`
 	// Prepared is true once the steps that precede any pause have succeeded. Only the export or restore that holds the Task reads this
 	// field.
 	// +optional
@@ -158,9 +162,26 @@ type Hold struct {
 	// +listType=atomic
 	// +optional
 	Spare []string `json:"spare,omitempty"`
+	// Scope limits the workloads that may be scaled to zero. Default: all workloads.
+	// +optional
+	Scope *HoldScope `json:"scope,omitempty"`
 }
 
-// Freeze specifies which processes of the runtime or a service must be frozen. If they cannot be frozen, the workload is scaled to zero.
+// A HoldScope limits a hold, because a workload that is scaled to zero loses its memory and its files outside volumes.
+type HoldScope struct {
+	// Stoppable lists the workloads, as kind/name, that may be scaled to zero. The other workloads are at most frozen.
+	// +listType=atomic
+	// +optional
+	Stoppable []string `json:"stoppable,omitempty"`
+}
+
+// MayStop reports whether the hold's scope allows scaling a workload, given as kind/name, to zero.
+func (h *Hold) MayStop(workload string) bool {
+	return h.Scope == nil || slices.Contains(h.Scope.Stoppable, workload)
+}
+
+// Freeze specifies which processes of the runtime or a service must be frozen. If they cannot be frozen, the workload is scaled to zero,
+// unless it is outside the hold's scope.
 // +kubebuilder:validation:Enum=All;Possible
 type Freeze string
 
@@ -199,9 +220,12 @@ type FreezeObservation struct {
 	// Running names a process that continues to run, as the freeze mode Possible allows.
 	// +optional
 	Running string `json:"running,omitempty"`
-	// Refused explains why the pod's workload is scaled to zero instead of frozen.
+	// Refused explains why the pod is not frozen. Its workload is scaled to zero instead, unless it is spared.
 	// +optional
 	Refused string `json:"refused,omitempty"`
+	// Spared is true if the hold does not scale the workload to zero, so that its processes keep running if they cannot be frozen.
+	// +optional
+	Spared bool `json:"spared,omitempty"`
 }
 
 // A Step is one run of the mover, the process that copies data, in a pod.
@@ -246,6 +270,9 @@ type TaskObservation struct {
 	// PausedAt is when the hold began. It is cleared once the workloads have resumed.
 	// +optional
 	PausedAt *metav1.Time `json:"pausedAt,omitempty"`
+	// Closed is true once a restore with an afterRestore hook has confirmed that no route leads to the environment's pods.
+	// +optional
+	Closed bool `json:"closed,omitempty"`
 	// Still is set while the hold is in effect, and reports whether the runtime and the services are frozen or stopped.
 	// +optional
 	Still Stillness `json:"still,omitempty"`
@@ -345,6 +372,10 @@ type Inventory struct {
 	// +listType=atomic
 	// +optional
 	NotIncluded []Omission `json:"notIncluded,omitempty"`
+	// Workloads are the environment's Deployments and StatefulSets.
+	// +listType=atomic
+	// +optional
+	Workloads []FoundWorkload `json:"workloads,omitempty"`
 	// Hooks that the claim declares, by name.
 	// +listType=atomic
 	// +optional
@@ -374,10 +405,42 @@ type Inventory struct {
 	HomeCreated *metav1.Time `json:"homeCreated,omitempty"`
 }
 
+// A FoundWorkload is a Deployment or a StatefulSet of the environment.
+type FoundWorkload struct {
+	// Ref identifies the workload as kind/name.
+	Ref string `json:"ref"`
+	// Component that contains the workload, or devops for the runtime and the services.
+	Component string `json:"component"`
+	// Needs lists the workloads, as kind/name, that the workload depends on.
+	// +listType=atomic
+	// +optional
+	Needs []string `json:"needs,omitempty"`
+	// Role is absent for a workload that is not known to be a data store.
+	// +optional
+	Role WorkloadRole `json:"role,omitempty"`
+}
+
+// A WorkloadRole classifies a workload that is a data store.
+// +kubebuilder:validation:Enum=Server;InMemory;Restartable
+type WorkloadRole string
+
+// Roles of workloads.
+const (
+	// RoleServer is for a data store that may lose data when it restarts.
+	RoleServer WorkloadRole = "Server"
+	// RoleInMemory is like RoleServer, for a server such as Redis whose files may be missing its recent keys.
+	RoleInMemory WorkloadRole = "InMemory"
+	// RoleRestartable is for a known database that has all its data on volumes, and for a workload that has a store with down: true.
+	RoleRestartable WorkloadRole = "Restartable"
+)
+
 // An ImageVolume is a directory that a service's image declares as a VOLUME.
 type ImageVolume struct {
 	// Service is the name of the service.
 	Service string `json:"service"`
+	// Workload of the service, as kind/name.
+	// +optional
+	Workload string `json:"workload,omitempty"`
 	// Path of the directory in the service's container.
 	Path string `json:"path"`
 }
@@ -413,6 +476,9 @@ type FoundStore struct {
 	// VolumeClaim is the name of the PersistentVolumeClaim, if the store is a volume.
 	// +optional
 	VolumeClaim string `json:"volumeClaim,omitempty"`
+	// Retained describes the PersistentVolumeClaim, if it is labeled for retention and no workload mounts it.
+	// +optional
+	Retained *RetainedVolume `json:"retained,omitempty"`
 	// Users are the workloads that mount the volume, as kind/name.
 	// +listType=atomic
 	// +optional
@@ -420,6 +486,9 @@ type FoundStore struct {
 	// Shared is true for a volume that a second pod can read while its workload runs.
 	// +optional
 	Shared bool `json:"shared,omitempty"`
+	// SinglePod is true for a volume with the access mode ReadWriteOncePod, which a second pod cannot mount.
+	// +optional
+	SinglePod bool `json:"singlePod,omitempty"`
 	// Covered is true for a volume whose data is backed up through a declared store. Only a cold copy includes the volume.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
@@ -427,6 +496,10 @@ type FoundStore struct {
 	// covered is false.
 	// +optional
 	CoveredBy string `json:"coveredBy,omitempty"`
+	// BoundToNamespace is true for the volume of a server that finds its data only under its fully qualified hostname, which contains the
+	// namespace.
+	// +optional
+	BoundToNamespace bool `json:"boundToNamespace,omitempty"`
 	// Capacity of the store's volumes in bytes.
 	// +optional
 	Capacity int64 `json:"capacity,omitempty"`
@@ -440,9 +513,13 @@ type Omission struct {
 	Reason string `json:"reason"`
 	// Message is a human-readable explanation.
 	Message string `json:"message"`
-	// DataMissing is true if the reason is ServerBroken, and the backup does not contain the server's volumes in place of its dump.
+	// DataMissing is true if the backup has no data of the omitted store. For the reason ServerBroken, it is false if the backup contains
+	// the server's volumes in place of its dump.
 	// +optional
 	DataMissing bool `json:"dataMissing,omitempty"`
+	// Receiver is the service or component that should have received the data from a restore.
+	// +optional
+	Receiver string `json:"receiver,omitempty"`
 }
 
 // StepObservation is the progress of a step.

@@ -3,6 +3,7 @@ package v1alpha1
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/types"
 )
 
@@ -31,6 +32,17 @@ type RecordedVolume struct {
 	// NotGrown explains why the volume is smaller than its PersistentVolumeClaim requests. Absent if it has the requested size.
 	// +optional
 	NotGrown *Verdict `json:"notGrown,omitempty"`
+	// Fault is the last measured problem of the volume's file system. It changes only when a threshold is crossed.
+	// +optional
+	Fault *VolumeFault `json:"fault,omitempty"`
+}
+
+// A VolumeFault is a shortage or a failure of a volume's file system.
+type VolumeFault struct {
+	// Reason is one of the reasons of the condition VolumesHealthy.
+	Reason string `json:"reason"`
+	// Capacity of the volume when the fault was measured. It can exceed the requested size.
+	Capacity resource.Quantity `json:"capacity"`
 }
 
 // A VolumeFate describes what happened to a PersistentVolumeClaim that was deleted unexpectedly.

@@ -1,9 +1,6 @@
 package v1alpha1
 
 import (
-	"reflect"
-	"slices"
-
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -24,7 +21,7 @@ type WorkspaceRequest struct {
 	// Home is the size that the claim requests for its home.
 	// +optional
 	Home *resource.Quantity `json:"home,omitempty"`
-	// Feature is the newest runtime chart feature that this claim requires. Default: workspace.
+	// Feature is ignored. Releases up to v0.10.0 set it to the newest runtime chart feature that the claim requires.
 	// +optional
 	Feature ChartFeature `json:"feature,omitempty"`
 	// Services describes the Environment's services and volumes. Absent if it has neither.
@@ -38,60 +35,22 @@ const AnnotationSupports = "steading.dev/supports"
 // AnnotationMinVersion of a Chart.yaml names the oldest Steading that the chart runs on, such as v0.4.0.
 const AnnotationMinVersion = "steading.dev/min-version"
 
-// A ChartFeature is a group of values that not all versions of the runtime chart support.
+// A ChartFeature is a behavior of the pods that not all versions of the runtime chart support.
 type ChartFeature string
 
 // Features of the runtime chart.
 const (
-	// FeatureWorkspace is support for spec.runtime, spec.repository and spec.stopAfterIdle. It was added in chart 0.2.0.
-	FeatureWorkspace ChartFeature = "workspace"
-	// FeatureDockerLike is support for persistent image volumes, setup steps, a ready check, an init process, a stop timeout, /dev/shm and
-	// repositories over SSH. It was added in chart 0.3.0.
-	FeatureDockerLike ChartFeature = "docker-like"
-	// FeatureServices is support for spec.services and spec.volumes. It was added in chart 0.3.0.
-	FeatureServices ChartFeature = "services"
-	// FeatureWorkloads means that the chart deploys the pod specs that provider-runtime has built, so it supports any container field. It
-	// was added in chart 0.4.0.
-	FeatureWorkloads ChartFeature = "workloads"
-	// FeatureComposeLike means that the chart uses the pods and the agent of Steading v0.5.0, which behave more like docker compose's
-	// containers. The pods of an earlier chart are left unchanged, so that an upgrade does not restart them. It was added in chart 0.5.0.
-	FeatureComposeLike ChartFeature = "compose-like"
-	// FeatureLifecycleHooks means that the agent in the chart's pods runs postStart and preStop. It was added in chart 0.6.0.
-	FeatureLifecycleHooks ChartFeature = "lifecycle-hooks"
-	// FeatureRetries means that the agent in the chart's pods limits the retries of a service's command. It was added in chart 0.6.0.
-	FeatureRetries ChartFeature = "retries"
-	// FeatureUnsetEnv means that the agent in the chart's pods removes the variables in a service's unsetEnv. It was added in chart 0.6.0.
-	FeatureUnsetEnv ChartFeature = "unset-env"
-	// FeatureUlimits means that the agent in the chart's pods applies a container's ulimits. It was added in chart 0.7.0.
-	FeatureUlimits ChartFeature = "ulimits"
-	// FeatureDockerResolver means that the agent in the chart's pods answers DNS queries at 127.0.0.11. It was added in chart 0.7.0.
-	FeatureDockerResolver ChartFeature = "docker-resolver"
-	// FeatureSingleCopy means that the chart uses the pods and the agent of Steading v0.8.0, in which a container's new pod waits until its
-	// previous pod has exited. It was added in chart 0.8.0.
+	// FeatureSingleCopy means that a container's new pod waits until its previous pod has exited. It was added in chart 0.8.0. A chart
+	// without this feature cannot be deployed.
 	FeatureSingleCopy ChartFeature = "single-copy"
-	// FeatureTrustStores means that the agent in the chart's pods adds an egress proxy's CA to an image's trust stores. It was added in
-	// chart 0.8.0.
-	FeatureTrustStores ChartFeature = "trust-stores"
 	// FeatureRevisionKey means that a one-off container starts only with the Secret of its own revision. It was added in chart 0.10.0.
 	FeatureRevisionKey ChartFeature = "revision-key"
+	// FeatureDefaultInit means that the agent is the init process of every container whose command is known. It was added in chart 0.11.0.
+	FeatureDefaultInit ChartFeature = "default-init"
+	// FeatureWritableMounts means that the agent copies a project's files into the mounts of the volume steading-mounts. It was added in
+	// chart 0.11.0.
+	FeatureWritableMounts ChartFeature = "writable-mounts"
 )
-
-// NeedsWorkloads reports whether a container has a field that only a chart with [FeatureWorkloads] can run.
-func NeedsWorkloads(c steading.Container) bool {
-	if !reflect.ValueOf(c.Common).IsZero() || len(c.ExtendedResources) > 0 || c.Restart == steading.RestartOnFailure || c.Home.KeepUserHome {
-		return true
-	}
-	if slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return d.Restart }) || slices.ContainsFunc(c.Setup, steading.SetupStep.UnlessKept) {
-		return true
-	}
-	if slices.ContainsFunc(c.Mounts, func(m steading.Mount) bool { return m.Revision != "" }) {
-		return true
-	}
-	if !c.IsRuntime() {
-		return len(c.Setup) > 0
-	}
-	return c.User != "" || len(c.Files) > 0 || slices.ContainsFunc(c.Env, func(v steading.ServiceVariable) bool { return v.From != nil })
-}
 
 // A GrantedWorkspace is a workspace that was admitted.
 type GrantedWorkspace struct {
@@ -166,6 +125,9 @@ type WorkspaceObservation struct {
 	// Unmeasured explains why activity cannot be measured. The runtime then counts as in use.
 	// +optional
 	Unmeasured string `json:"unmeasured,omitempty"`
+	// SaveFailure explains why an unused environment is not reported as idle: a Redis server cannot save its keys.
+	// +optional
+	SaveFailure string `json:"saveFailure,omitempty"`
 	// VariablesWait is true if changed variables will be applied only when the runtime is no longer in use.
 	// +optional
 	VariablesWait bool `json:"variablesWait,omitempty"`

@@ -7,6 +7,7 @@ metadata:
 spec:
   type: runtime
   size: {cpu: 250m, memory: 128Mi, storage: 2Gi}
+  expose: {access: Public} # Without this setting, visitors have to sign in.
   runtime:
     image: ${STEADING_REGISTRY}/local/busybox:1
     ports: [{name: web, port: 8080}]

@@ -37,6 +37,10 @@ rules:
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
   verbs: [list, watch]
+# Admission applies the default backups if backups are configured.
+- apiGroups: [backup.steading.dev]
+  resources: [clusterproviderconfigs]
+  verbs: [list, watch]
 # An update creates an export if backups are configured, and a restore if the update fails.
 - apiGroups: [backup.steading.dev]
   resources: [clusterproviderconfigs]
@@ -45,7 +49,7 @@ rules:
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports, tenantrestores]
   verbs: [create, get]
-# A deletion waits for the backups that were requested before it.
+# A deletion waits for the backups that were requested before it, and a claim that returns after a prune waits for its last backup.
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports]
   verbs: [list]
@@ -259,7 +263,14 @@ rules:
 # A deleted environment keeps its data until its FinalExport is gone.
 - apiGroups: [backup.steading.dev]
   resources: [finalexports]
-  verbs: [get]
+  verbs: [delete, get, list]
+# The garbage collector misses the managed resources that Crossplane creates after an environment's deletion has begun.
+- apiGroups: [runtime.steading.dev]
+  resources: [boundaries, edges, releases]
+  verbs: [delete]
+- apiGroups: [engine.steading.dev]
+  resources: [workloads]
+  verbs: [delete]
 # Admission patches its counts into statuses that other controllers also write.
 - apiGroups: [runtime.steading.dev]
   resources: [clusters/status, homes/status]

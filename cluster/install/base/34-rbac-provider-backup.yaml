@@ -112,10 +112,10 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get]
-# Recovery kits.
+# Recovery kits, and the copies of the Secrets that claims refer to. refuse-provider-backup-elsewhere protects the operator's Secrets.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [list]
+  verbs: [delete, list]
 # Recovery kits, and the records of deleted environments.
 - apiGroups: [runtime.steading.dev]
   resources: [usagedays, usageevents]

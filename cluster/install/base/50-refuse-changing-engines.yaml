@@ -3,7 +3,7 @@
 #   - provider-engine updates metadata and status.
 #   - provider-forgejo writes runners' Workloads in other namespaces, without host access.
 #   - Crossplane writes the nodes and workloads of claims.
-#   - provider-runtime counts environments in the status of those nodes.
+#   - provider-runtime counts environments in the status of those nodes, and deletes the workloads of deleted environments.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -83,6 +83,7 @@ spec:
   - expression: >-
       variables.operator || (variables.controller && request.operation == 'DELETE')
       || (variables.composed && (variables.crossplane || variables.provider && request.?subResource.orValue('') == 'status'))
+      || (variables.composed && variables.provider && request.kind.kind == 'Workload' && request.operation == 'DELETE')
       || (variables.forgejo && variables.runner && request.?subResource.orValue('') == '')
       || ((variables.engine || variables.controller) && request.operation == 'UPDATE' && object.spec == oldObject.spec)
     reason: Forbidden

@@ -1,5 +1,6 @@
 # Refuses deleting managed resources by hand. That would break the deletion order, and deleting a Boundary deletes all its workloads.
-# Crossplane deletes managed resources, or the garbage collector does once the composite is gone.
+# Crossplane deletes managed resources, or the garbage collector does once the composite is gone. provider-runtime deletes those that
+# Crossplane created after the deletion of their environment had begun.
 #
 # An operator may delete a managed resource that has the annotation steading.dev/break-glass, except a Placement with a composite. Such a
 # Placement would wait forever for the rest of its environment, and admission would ignore the environment meanwhile. An operator may
@@ -34,6 +35,10 @@ spec:
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-forgejo', 'system:serviceaccount:crossplane-system:provider-forgejo']"
   - name: backup
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-backup', 'system:serviceaccount:crossplane-system:provider-backup']"
+  - name: straggler
+    expression: >-
+      request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']
+      && request.resource.resource in ['boundaries', 'edges', 'finalexports', 'releases']
   - name: controller
     expression: "request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector', 'system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager']"
   - name: broken
@@ -48,7 +53,7 @@ spec:
   validations:
   - expression: >-
       variables.crossplane || variables.controller || (variables.operator && (variables.broken && !variables.endless || variables.record))
-      || (variables.forgejo && variables.record) || (variables.task && (variables.backup || variables.operator))
+      || (variables.forgejo && variables.record) || (variables.task && (variables.backup || variables.operator)) || variables.straggler
     reason: Forbidden
     messageExpression: >-
       request.kind.kind + ' ' + request.name + ' is deleted with its claim: delete the claim'

@@ -25,7 +25,8 @@ spec:
     reason: Invalid
     messageExpression: >-
       'spec.contextRef cannot be changed: the environment is placed on "' + variables.placed
-      + '" and its volumes are stored there; delete and recreate the environment, or leave spec.contextRef unchanged'
+      + '" and its volumes are stored there; to move them through a backup, run kubectl steading move '
+      + oldObject.metadata.name + ' -n ' + request.namespace + ' --on ' + (variables.to == '' ? 'CONTEXT' : variables.to)
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -123,9 +123,9 @@ spec:
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "A backup has shrunk to half of its previous size, so data may be lost."
+        summary: "A backup has shrunk by half, or has an emptied store, so data may be lost."
         description: >-
-          The earlier backups of the affected environment of tenant {{ $labels.tenant }} do not expire. The Tenant's condition BackedUp names the TenantExport to annotate with steading.dev/size-accepted=true.
+          Earlier backups of the affected environment of tenant {{ $labels.tenant }} are kept. The Tenant's condition BackedUp names the TenantExport to annotate with steading.dev/size-accepted=true.
     - alert: SteadingRehearsalFailed
       expr: >-
         max by (tenant) (steading_backup_rehearsal_failed) > 0
@@ -280,6 +280,15 @@ spec:
         summary: "A restore was interrupted, so an environment's data may be inconsistent."
         description: >-
           {{ $value }} environments of tenant {{ $labels.tenant }} are affected. Their condition DataKept gives the recovery steps.
+    - alert: SteadingVolumeFailing
+      expr: >-
+        sum by (tenant) (steading_problems{problem=~"VolumeFailing|SharedDiskFailing|KeysLost"}) > 0
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "A volume is nearly full or read-only."
+        description: >-
+          Volumes of tenant {{ $labels.tenant }} reject writes, or soon will. kubectl steading status names the volumes.
     - alert: SteadingBackupsBlocked
       expr: >-
         sum by (tenant) (steading_problems{problem=~"BackupsBlocked|FinalBackupFailed"}) > 0
@@ -292,6 +301,7 @@ spec:
     - alert: SteadingClaimDeletionBlocked
       expr: >-
         sum by (tenant) (steading_problems{problem="DeletionBlocked"}) > 0
+        unless on () sum(steading_problems{problem="DeletionBlocked"}) <= sum(steading_environments{phase="DeletionBlocked"})
       for: 1h
       labels: {severity: warning}
       annotations:

@@ -1,5 +1,5 @@
 {{- /* The version of the runtime chart and the images agent, gate, store and unit. Not a Helm value, because --reuse-values would keep it. */ -}}
-{{- define "steading.runtimeChartVersion" -}}0.10.0{{- end -}}
+{{- define "steading.runtimeChartVersion" -}}0.11.0{{- end -}}
 
 {{- /* The default settings of a new platform, by provider. */ -}}
 {{- define "steading.defaults" -}}

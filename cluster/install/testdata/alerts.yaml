@@ -161,6 +161,11 @@ tests:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingRestoreInterrupted",alertstate="firing",tenant="acme"})', eval_time: 3h, exp_samples: [{value: 1}]}
 - interval: 1m
+  input_series: [{series: 'steading_problems{tenant="acme",problem="VolumeFailing"}', values: 0x10 1x200}]
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingVolumeFailing",alertstate="firing",tenant="acme"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
   input_series: [{series: 'steading_problems{tenant="acme",problem="FinalBackupFailed"}', values: 0x10 1x200}]
   promql_expr_test:
   - {expr: 'ALERTS', eval_time: 10m}
@@ -170,6 +175,12 @@ tests:
   promql_expr_test:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingClaimDeletionBlocked",alertstate="firing",tenant="acme"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series:
+  - {series: 'steading_problems{tenant="acme",problem="DeletionBlocked"}', values: 0x10 1x200}
+  - {series: 'steading_environments{phase="DeletionBlocked"}', values: 0x10 1x200}
+  promql_expr_test:
+  - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
 - interval: 1m
   input_series: [{series: 'steading_problems{tenant="acme",problem="ContextUnreachable"}', values: 0x10 1x200}]
   promql_expr_test:

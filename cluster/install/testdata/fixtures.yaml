@@ -440,6 +440,7 @@ metadata: {name: db-values, namespace: tenant-acme}
 apiVersion: v1
 kind: Secret
 metadata: {name: closed.compose, namespace: tenant-acme, labels: {steading.dev/compose-of: closed}}
+data: {kept: b25l}
 ---
 apiVersion: forgejo.steading.dev/v1alpha1
 kind: Runner

@@ -30,7 +30,7 @@ services:
     x-steading:
       stores: [{name: cache, recipe: redis}]
   files:
-    image: ghcr.io/steading-dev/store:0.10.0
+    image: ghcr.io/steading-dev/store:0.11.0
     expose: [9000]
     environment:
       STORE_BUCKETS: notes

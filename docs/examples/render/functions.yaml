@@ -6,4 +6,4 @@ metadata:
   annotations:
     render.crossplane.io/runtime: Development
 spec:
-  package: ghcr.io/steading-dev/function-steading:v0.10.0
+  package: ghcr.io/steading-dev/function-steading:v0.11.0

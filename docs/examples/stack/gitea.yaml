@@ -1,6 +1,8 @@
 # .gitea/workflows/preview.yaml
 on:
   pull_request_target: {types: [opened, reopened, synchronize, closed]}
+# On Gitea, a commit status needs write access to the contents.
+permissions: {contents: write, pull-requests: write}
 jobs:
   preview:
     runs-on: linux

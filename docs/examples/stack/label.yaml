@@ -1,4 +1,4 @@
-# Use this file in place of the workflow preview.yaml. On GitHub, set runs-on to ubuntu-24.04.
+# Use this file in place of the workflow preview.yaml. On GitHub, set runs-on to ubuntu-24.04. On Gitea, set contents to write.
 # Only pull requests with the label "preview" get a preview.
 on:
   pull_request_target: {types: [opened, reopened, synchronize, closed, labeled, unlabeled]}

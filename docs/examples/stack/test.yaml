@@ -1,4 +1,4 @@
-# Use this file in place of the workflow preview.yaml. On GitHub, set runs-on to ubuntu-24.04.
+# Use this file in place of the workflow preview.yaml. On GitHub, set runs-on to ubuntu-24.04. On Gitea, set contents to write.
 # It deploys the preview, and then sends a request to the preview's URL, which requires sign-in.
 on:
   pull_request_target: {types: [opened, reopened, synchronize, closed]}

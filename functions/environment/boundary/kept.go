@@ -11,17 +11,20 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// keptVolumes returns the volumes that are retained from removed components, and those that were removed from spec.volumes. It omits the
-// volumes of a component that was added again, because that component reuses them.
+// keptVolumes returns the volumes that a change has removed from a chart or from spec.volumes. It omits the volumes of a component
+// that is being added again, which reuses them, and those of a component that is still being uninstalled.
 func keptVolumes(e *observed.Environment) (all []steading.KeptVolume) {
 	if e.Boundary == nil {
 		return nil
 	}
 	for _, v := range e.Boundary.Status.AtProvider.KeptVolumes {
-		if !e.ClaimsComponent(v.Component) && e.Components[v.Component] == nil && !listsVolume(e, v.Name) {
-			v.InUse = mayBeMounted(e.Release, v.Name)
-			all = append(all, v)
+		r := e.Components[v.Component]
+		installed := r != nil && r.Status.AtProvider.State != ""
+		if e.ClaimsComponent(v.Component) != installed || listsVolume(e, v.Name) {
+			continue
 		}
+		v.InUse = mayBeMounted(cmp.Or(r, e.Release), v.Name) || v.Name == names.DockerClaim(e.ID.Tenant) && mayRunDocker(e.Release)
+		all = append(all, v)
 	}
 	return all
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -13,23 +13,34 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// firstWithAddresses is the first runtime chart version that passes the URL variables to containers. Setting the variables for an earlier
-// chart would redeploy the environment without any effect.
-var firstWithAddresses = version.MajorMinor(0, 4)
-
 // Variables returns the environment's URLs and hostnames as variables for a runtime chart, or nil. They are known before the Edge exists,
 // so they are available at the first start.
-func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[string]string {
+func Variables(e *observed.Environment, x Exposure) *map[string]string {
 	seen := e.Admission()
-	switch v, err := version.ParseGeneric(chart.Version); {
-	case err != nil, v.LessThan(firstWithAddresses), !x.Asked:
+	switch {
+	case !x.Asked:
 		return nil
 	case (e.Planned() || seen.Exposure == nil) && e.Release != nil:
 		return e.Release.Spec.ForProvider.Addresses
 	case seen.Exposure == nil:
 		return nil
 	}
+	if keepsPublicURLs(e, x) {
+		return e.Release.Spec.ForProvider.Addresses
+	}
 	return variablesOf(e, x)
+}
+
+// keepsPublicURLs reports whether the deployed variables are those of public URLs, and nobody has chosen the environment's access. In a
+// zone without certificates, sign-in changes the URLs to https, which restarts the containers that use them. The platform's default must
+// not cause that restart.
+func keepsPublicURLs(e *observed.Environment, x Exposure) bool {
+	policy := policyOf(e)
+	if e.Release == nil || cmp.Or(e.Spec.Expose.Access, policy.Access) != "" || policy.WidestAccess.NeedsLogin() {
+		return false
+	}
+	x.Gate = nil
+	return equality.Semantic.DeepEqual(e.Release.Spec.ForProvider.Addresses, variablesOf(e, x))
 }
 
 // SetPlanStatus adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the
@@ -63,6 +74,9 @@ func variablesOf(e *observed.Environment, x Exposure) *map[string]string {
 // hostname.
 func addressesOf(edge *runtimev1.Edge) (all []steading.Address) {
 	p, seen := edge.Spec.ForProvider, edge.Status.AtProvider
+	if p.Gate.NeedsLogin() && seen.Gate != nil && seen.Gate.Reason == string(steading.ReasonGateMissing) {
+		return nil // The hosts stay reserved, but have no routes.
+	}
 	for _, s := range p.Services {
 		if !slices.Contains(seen.Hosts, s.Host) || seen.URL == "" {
 			continue

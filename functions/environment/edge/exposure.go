@@ -2,6 +2,7 @@
 package edge
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/workspace"
+	"github.com/steading-dev/steading/internal/urlaccess"
 )
 
 // mcp is the default of expose.services.
@@ -29,11 +31,13 @@ type Exposure struct {
 	Routes []steading.Route
 }
 
-// ExposureOf returns the exposure of an environment with the given workspace.
-func ExposureOf(e *observed.Environment, w workspace.Workspace) Exposure {
+// ExposureOf returns the exposure of an environment with the given workspace. inherited is the value of status.inheritedAccess.
+func ExposureOf(e *observed.Environment, w workspace.Workspace, inherited steading.Access) Exposure {
 	x := Exposure{Services: servicesOf(e.Spec.Expose.Services, w.Containers())}
-	policy := e.Tenant().Expose
-	asked, hosts := accessOf(e, x.Services)
+	policy := policyOf(e)
+	claim := *e.Environment
+	claim.Status.InheritedAccess = inherited
+	asked, hosts := accessOf(e, urlaccess.Effective(&claim, policy), x.Services)
 	x.Routes = routesOf(policy, asked, hosts)
 	x.Gate = gateOf(policy, asked, x.Routes)
 	enabled := e.Spec.Expose.Enabled == nil || *e.Spec.Expose.Enabled
@@ -49,6 +53,15 @@ func ExposureOf(e *observed.Environment, w workspace.Workspace) Exposure {
 		x.Ports = namedPorts(w.Runtime().Ports, reached)
 	}
 	return x
+}
+
+// policyOf returns the Tenant's settings for the environment's URLs. A machine does not support sign-in, so its default is Public.
+func policyOf(e *observed.Environment) *steading.ExposePolicy {
+	policy := *cmp.Or(e.Tenant().Expose, &steading.ExposePolicy{})
+	if e.OnMachine() {
+		policy.Access = cmp.Or(policy.Access, steading.AccessPublic)
+	}
+	return &policy
 }
 
 // ingressOf returns the exposure settings of the environment's context, or nil. If the Edge already exists in the same zone, the result
@@ -99,18 +112,19 @@ func gateOf(policy *steading.ExposePolicy, asked steading.Expose, routes []stead
 		g.Access = g.Access.AtMost(r.Access)
 		g.Wake = g.Wake || *r.Wake
 	}
-	g.WakeOutsideHours = g.Wake && policy != nil && policy.WakeOutsideHours
+	g.WakeOutsideHours = g.Wake && policy.WakeOutsideHours
 	if !g.Wake && !g.NeedsLogin() {
 		return nil
 	}
 	return g
 }
 
-// accessOf returns the access, wake and route settings that the claim requests, and the names of its hosts. If spec.state is Planned, it
+// accessOf returns the claim's wake and route settings with the given access, and the names of its hosts. If spec.state is Planned, it
 // returns the settings that are currently in effect instead. The tenant's limit still applies to those settings.
-func accessOf(e *observed.Environment, services []string) (asked steading.Expose, hosts []string) {
+func accessOf(e *observed.Environment, access steading.Access, services []string) (asked steading.Expose, hosts []string) {
 	if !e.Planned() || e.Boundary == nil && e.Workload == nil {
 		asked, hosts = e.Spec.Expose, steading.Expose{Services: services}.Hosts()
+		asked.Access = access
 		if len(hosts) == 1 {
 			asked.Routes = renamed(asked.Routes, mcp, hosts[0])
 		}

@@ -21,7 +21,7 @@ func containerOf(spec steading.EnvironmentSpec, changes ...func(*runtimev1.Place
 		change(e.Admission())
 	}
 	w := workspace.Of(e, false)
-	return Container{Env: e, Workspace: w, Exposure: edge.ExposureOf(e, w)}
+	return Container{Env: e, Workspace: w, Exposure: edge.ExposureOf(e, w, "")}
 }
 
 func TestAMachineHasNoGate(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/observed"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 // Parts are the parts of the admission request that other packages compute.
@@ -21,7 +20,6 @@ type Parts struct {
 	Version     string
 	Power       steading.Power
 	Workspace   *runtimev1.WorkspaceRequest
-	Features    []runtimev1.ChartFeature
 	Components  []runtimev1.ComponentRequest
 	Schedule    *runtimev1.ScheduleRequest
 	ClusterOnly []string
@@ -46,6 +44,7 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 	}
 	if request.DryRun {
 		request.PlanFor = fmt.Sprintf("%.42s", e.Annotations[names.AnnotationPlanFor])
+		request.PlanMove = e.Annotations[names.AnnotationPlanMove] == "true"
 		request.RetainedVolumes = retainedSizes(e.Annotations[names.AnnotationPlanRetained])
 	}
 	if e.Spec.ContextRef != nil {
@@ -56,8 +55,32 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 		ObjectMeta: e.ChildMeta(),
 		Spec:       runtimev1.PlacementSpec{ForProvider: runtimev1.PlacementParameters{Identity: e.ID, Claim: e.Claim, Request: request}},
 	}
-	chartfeatures.Record(desired, parts.Features)
+	setStart(e, &desired.Spec.ForProvider)
+	keepFeature(e, request.Workspace)
 	return e.Add(out, observed.ChildPlacement, desired, e.Placement, e.Refusal() == nil)
+}
+
+// setStart records which data a new environment starts with. The values do not change after the placement, because any change of the
+// Placement starts an idle environment.
+func setStart(e *observed.Environment, p *runtimev1.PlacementParameters) {
+	if e.IsPlaced() {
+		p.FromBackup = e.Placement.Spec.ForProvider.FromBackup
+		p.StartEmpty = e.Placement.Spec.ForProvider.StartEmpty
+		return
+	}
+	p.FromBackup = e.Spec.From != nil
+	p.StartEmpty = fmt.Sprintf("%.100s", e.Annotations[names.AnnotationStartEmpty])
+}
+
+// keepFeature copies the ignored field "feature", which releases up to v0.10.0 have set, from the observed Placement. Removing the field
+// would change the Placement, and so start an idle environment.
+func keepFeature(e *observed.Environment, request *runtimev1.WorkspaceRequest) {
+	if request == nil || e.Placement == nil {
+		return
+	}
+	if stored := e.Placement.Spec.ForProvider.Request.Workspace; stored != nil && stored.Digest == request.Digest {
+		request.Feature = stored.Feature
+	}
 }
 
 // retainedSizes parses the annotation [names.AnnotationPlanRetained]. It skips invalid sizes.
@@ -120,7 +143,7 @@ func SetStatus(e *observed.Environment, st *steading.EnvironmentStatus) {
 		return
 	}
 	g := e.Grant()
-	st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason}
+	st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason, Outage: e.Admission().Outage}
 	st.Caps = g.Caps
 	st.MCPURL = e.Admission().MCPURL
 	st.Class = g.Class.GetName()

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/volumeloss"
-	"github.com/steading-dev/steading/internal/claimstatus"
+	"github.com/steading-dev/steading/internal/runtimechart"
 )
 
 func (r Releases) emitRuntime(out *compose.Output) error {
@@ -41,12 +41,16 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		if mayStart || r.Power == steading.PowerStopped {
 			p.Power = r.Power
 		}
+		// Admission replaces a chart that cannot be deployed, even while it refuses the workspace.
+		if p.Power == steading.PowerStopped || runtimechart.Outdated(p.Chart.Version) {
+			p.Chart = *g.Chart
+		}
 		p.StopAfterIdle = ""
 		p.BehindLogin = r.Exposure.BehindLogin()
 	}
 	r.withVolumes(&p, e.Release)
 	r.Egress.ApplyTo(&p)
-	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
+	p.Addresses = edge.Variables(e, r.Exposure)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
 		if mayStart {
@@ -157,7 +161,7 @@ func StaleMessage(e *observed.Environment) string {
 		return ""
 	}
 	if why, failed := compose.Failure(e.Release); failed && why.Message != "" {
-		return claimstatus.StalePrefix + ": " + why.Message
+		return "this is as it was seen last: " + why.Message
 	}
 	return ""
 }

@@ -32,15 +32,16 @@ func StaysReady(e *observed.Environment) bool {
 	return e.Schedule() != nil && was.Status == "True" && was.ObservedGeneration == e.Generation && e.Refusal() == nil
 }
 
-// Conditions returns the condition Scheduled, which is False if hours or stopAfterIdle cannot be applied. unmeasured explains why activity
-// cannot be measured, or is "".
-func Conditions(e *observed.Environment, unmeasured string) []xpv2.Condition {
+// Conditions returns the condition Scheduled, which is False if hours or stopAfterIdle cannot be applied.
+func Conditions(e *observed.Environment, seen runtimev1.WorkspaceObservation) []xpv2.Condition {
 	const t = steading.ConditionScheduled
 	switch s := e.Schedule(); {
 	case s != nil && s.Problem != "":
 		return e.ProblemCondition(t, steading.ReasonScheduleRefused, s.Problem)
-	case s != nil && s.StopAfterIdle != "" && unmeasured != "":
-		return e.ProblemCondition(t, steading.ReasonUseUnknown, "the idle timeout cannot stop the environment: "+unmeasured)
+	case s != nil && s.StopAfterIdle != "" && seen.Unmeasured != "":
+		return e.ProblemCondition(t, steading.ReasonUseUnknown, "the idle timeout cannot stop the environment: "+seen.Unmeasured)
+	case s != nil && s.StopAfterIdle != "" && seen.SaveFailure != "":
+		return e.ProblemCondition(t, steading.ReasonSaveFailing, "the idle timeout does not stop the environment, because "+seen.SaveFailure)
 	default:
 		return e.ProblemCondition(t, "", "")
 	}

@@ -299,6 +299,11 @@ release:
     namespace: steading-system
   spec:
     forProvider:
+      addresses:
+        STEADING_HOSTNAME: mcp.acme-dev.services.example.com
+        STEADING_HOSTNAME_MCP: mcp.acme-dev.services.example.com
+        STEADING_URL: http://mcp.acme-dev.services.example.com
+        STEADING_URL_MCP: http://mcp.acme-dev.services.example.com
       caps:
         cpu: "8"
         memory: 20Gi

@@ -66,14 +66,21 @@ func Deployed(e *observed.Environment) xpv2.Condition {
 	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, "starting with empty volumes")
 }
 
-// Conditions adds the volumes' conditions to an environment's other conditions. A loss replaces any other DataKept condition.
+// Conditions adds the volumes' conditions to an environment's other conditions. The loss of a volume replaces any other DataKept condition.
+// The loss of keys replaces any other except that of an unfinished restore.
 func Conditions(e *observed.Environment, others []xpv2.Condition) []xpv2.Condition {
-	if reason, message := Problem(e); message != "" {
+	reason, message := Problem(e)
+	if message == "" && !slices.ContainsFunc(others, func(c xpv2.Condition) bool { return c.Reason == steading.ReasonRestoreUnfinished }) {
+		reason, message = steading.ReasonKeysLost, lostKeys(e)
+	}
+	if message != "" {
 		others = slices.DeleteFunc(others, func(c xpv2.Condition) bool { return c.Type == steading.ConditionDataKept })
 		others = append(others, compose.False(steading.ConditionDataKept, reason, message))
 	}
-	reason, message := notGrown(e)
-	return append(others, e.ProblemCondition(steading.ConditionVolumesGrown, reason, message)...)
+	reason, message = notGrown(e)
+	others = append(others, e.ProblemCondition(steading.ConditionVolumesGrown, reason, message)...)
+	reason, message = faults(e)
+	return append(others, e.ProblemCondition(steading.ConditionVolumesHealthy, reason, message)...)
 }
 
 // Events returns a warning event when a volume begins to be deleted, and when it is lost.

@@ -10,7 +10,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 )
 
 // maxProblems limits the number of problems in a refusal, to keep it readable.
@@ -30,15 +29,8 @@ func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 			request.Home = r.Home.Size
 		}
 	}
-	// The first feature of every workspace is the field's default.
-	if used := w.Features(); len(used) > 1 {
-		request.Feature = used[len(used)-1]
-	}
 	return request
 }
-
-// Features returns the runtime chart's features that the workspace needs, oldest first.
-func (w Workspace) Features() []runtimev1.ChartFeature { return chartfeatures.UsedBy(w.env.Spec) }
 
 // requestServices returns the services' part of the admission request, or nil.
 func requestServices(spec steading.EnvironmentSpec, tenant string) *runtimev1.ServicesRequest {

@@ -30,7 +30,7 @@ type Session struct {
 	ID string `json:"id"`
 	// Account is the result of [BindingOf] for the user's Account. It is empty if the API server trusts the OIDC provider directly.
 	Account string `json:"account,omitempty"`
-	// Listed is when the session was added to the Account, in seconds since 1970. It stays zero in a session that v0.5.0 issued.
+	// Listed is when the session was added to the Account, in seconds since 1970.
 	Listed int64 `json:"listed,omitempty"`
 
 	// Subject identifies the user at the provider. It is empty for an invited user.
@@ -88,9 +88,4 @@ func (s Session) CheckIn(a *v1alpha1.Account) error {
 		return ErrEnded
 	}
 	return nil
-}
-
-// IsUnlistedIn reports whether the session or link is from v0.5.0, is valid, and has not been used since the upgrade.
-func (s Session) IsUnlistedIn(a *v1alpha1.Account) bool {
-	return s.Listed == 0 && s.CheckBinding(a) == nil && credentialcheck.AcceptsUnlisted(a, s.ID, time.Now())
 }

@@ -73,13 +73,10 @@ func (st Store) Revoke(ctx context.Context, s Session) error {
 	if s.Account == "" {
 		return nil
 	}
-	if err := st.Verify(ctx, s, s.CheckIn); err != nil && !s.IsUnlistedIn(st.Accounts.Account(s.User)) {
+	if err := st.Verify(ctx, s, s.CheckIn); err != nil {
 		return err // Skip the write for a session that is already invalid.
 	}
 	return st.Record(ctx, s, func(a *v1alpha1.Account) error {
-		if s.IsUnlistedIn(a) {
-			credentialcheck.RejectUnlisted(&a.Status, s.ID)
-		}
 		credentialcheck.Revoke(&a.Status, s.ID, time.Now())
 		return nil
 	})

@@ -3,6 +3,10 @@ package tools
 import (
 	"regexp"
 	"strings"
+
+	"github.com/steading-dev/steading/internal/claimstatus"
+	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/trace"
 )
 
 // equivalents maps the advice in status messages and in the client library's errors, which is written for users, to the tools.
@@ -17,6 +21,18 @@ var equivalents = []struct {
 }
 
 var kubectlCommand = regexp.MustCompile(`kubectl (steading|annotate|create|delete|edit|exec|get|patch) `)
+
+// describeCause words a cause for a coding agent, which cannot take the actions of a user or an operator.
+func describeCause(claim client.Claim, cause *trace.Cause) string {
+	text := strings.TrimSuffix(cause.Headline()+": "+cause.Details(), ": ")
+	switch {
+	case cause.Action == claimstatus.ActionFreeQuota:
+		text += ". Call stop_environment for another of your environments, or tell your user"
+	case cause.Actor == trace.ActorOperator:
+		text += ". Only the platform's operator can fix this, so tell your user"
+	}
+	return trace.WithoutInternalNames(claim, text)
+}
 
 // adaptAdvice replaces the kubectl commands in a message with tools. It assigns a command for which there is no tool to the user.
 func adaptAdvice(message string) string {

@@ -29,14 +29,10 @@ const (
 
 // do sends a request to the table that holds an owner's commands.
 func (c *connection) do(ctx context.Context, owner string, q background.Request) (background.Result, error) {
-	if !c.bound.Load() {
-		r, err := session.CallTable(ctx, c, owner, q)
-		if !errors.Is(err, session.ErrNoTables) {
-			return r, err
-		}
-		c.bound.Store(true)
+	if c.bound {
+		return c.local.Do(ctx, q)
 	}
-	return c.local.Do(ctx, q)
+	return session.CallTable(ctx, c, owner, q)
 }
 
 type waitInput struct {

@@ -9,7 +9,6 @@ import (
 	"path"
 	"slices"
 	"sync"
-	"sync/atomic"
 
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/sync/singleflight"
@@ -55,9 +54,9 @@ type connection struct {
 	end     context.CancelFunc
 	// local holds the commands that run on this connection, and get SIGHUP when it closes. It is used only if bound is true.
 	local *background.Table
-	// bound is true if the container's agent is too old to keep commands. It is also true on a machine, where a revocation only closes
-	// connections, and so would not terminate a command that outlives its connection.
-	bound atomic.Bool
+	// bound is true on a machine, where a revocation only closes connections, and so would not terminate a command that outlives its
+	// connection.
+	bound bool
 	// refusals are the refusals that results on this connection have contained.
 	refusals refusalLog
 }
@@ -198,7 +197,7 @@ func (s *Server) connect(ctx context.Context, e *steading.Environment, to contai
 	}
 	project, err := session.Project(conn)
 	c := &connection{Client: conn, container: to, project: project, end: end, local: session.BoundTable(lasting, conn)}
-	c.bound.Store(endpoint.OnMachine)
+	c.bound = endpoint.OnMachine
 	return c, err
 }
 

@@ -12,6 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/allowlist"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/containerexec"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/internal/datagaps"
@@ -58,6 +59,9 @@ type environment struct {
 func (s *Server) describe(e *steading.Environment) environment {
 	summary, status := trace.Summarize(e), e.Status
 	d := environment{Name: client.NameOf(e), Phase: summary.Phase, Message: adaptAdvice(summary.Message), Yours: s.reach.isOwn(e), URL: status.URL}
+	if cause := trace.Explain(e).Cause; cause != nil {
+		d.Message = adaptAdvice(describeCause(e, cause))
+	}
 	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
 		d.Message = "the environment was stopped automatically, and your next command starts it"
 	}
@@ -102,7 +106,7 @@ func (s *Server) list(ctx context.Context, _ struct{}) (environments, error) {
 		list.Message = "running_commands may be incomplete, because a container did not respond in time. Call again"
 	}
 	for _, e := range all {
-		d := s.describe(e)
+		d := s.describe(s.caller.Settled(ctx, e))
 		d.Commands = running[e.UID]
 		list.Environments = append(list.Environments, d)
 	}
@@ -134,21 +138,25 @@ func (s *Server) change(ctx context.Context, e *steading.Environment, state stea
 	if err := s.dropStaleHolds(ctx, e); err != nil {
 		return nil, err
 	}
-	to, patch, err := s.requestState(ctx, e, state)
+	to, err := s.requestState(ctx, e, state)
 	if err != nil {
 		return nil, err
 	}
-	return s.await(ctx, e, func(c *trace.Chain) bool { return c.Reached(to) }, trace.StartFailed(to, e, patch))
+	return s.await(ctx, e, func(c *trace.Chain) bool { return c.Reached(to) }, trace.StartFailed(to))
 }
 
 // requestState stops or starts an environment without waiting.
-func (s *Server) requestState(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (power.Change, power.Patch, error) {
+func (s *Server) requestState(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (power.Change, error) {
 	to := power.Change{State: state}
 	if power.Asleep(e) { // Keep the environment running only for its usual idle timeout.
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
 	}
-	if err := to.Check(e); err != nil {
-		return to, power.Patch{}, fmt.Errorf("cannot change the state of environment %s to %s: %w", client.NameOf(e), state, err)
+	err := to.Check(e)
+	if err == nil && state == steading.StateStopped {
+		err = containerexec.SaveKeys(ctx, s.caller, e, nil)
+	}
+	if err != nil {
+		return to, fmt.Errorf("cannot change the state of environment %s to %s: %w", client.NameOf(e), state, err)
 	}
 	patch, err := s.caller.SetPower(ctx, e, client.PowerOptions{To: to})
 	switch {
@@ -158,7 +166,7 @@ func (s *Server) requestState(ctx context.Context, e *steading.Environment, stat
 	default:
 		s.record(ctx, e, runtimev1.AgentStarted)
 	}
-	return to, patch, err
+	return to, err
 }
 
 // A failureError reports the reason, from the claim's status, why the claim was rejected or has failed.
@@ -167,7 +175,7 @@ type failureError struct{ *trace.Chain }
 func (f failureError) Error() string {
 	why := f.Message
 	if f.Cause != nil {
-		why = f.Cause.Reason + ": " + f.Cause.Message
+		why = f.Cause.Reason + ": " + describeCause(f.Claim, f.Cause)
 	}
 	if f.Refused() {
 		return fmt.Sprintf("environment %s/%s was refused: %s. Only your user can change the size and the network rules of your environments", f.Tenant, f.Name, why)
@@ -182,6 +190,7 @@ func (s *Server) await(ctx context.Context, e *steading.Environment, succeeded, 
 	defer cancel()
 	var outcome error
 	err := trace.Follow(waiting, s.caller, client.RefOf(e), func(c *trace.Chain) bool {
+		c = c.Anticipate()
 		now, ok := c.Claim.(*steading.Environment)
 		if !ok || now.UID != e.UID {
 			outcome = kerrors.NewNotFound(client.Environments.GroupResource(), e.Name)

@@ -11,7 +11,7 @@ import (
 // A commandRef locates a command. Its text form is the command's handle, so that any server can find the command.
 type commandRef struct {
 	environment, service, id string
-	// owner is a prefix of the command's owner. It is empty in a handle from before v0.8.0.
+	// owner is a prefix of the command's owner.
 	owner string
 }
 

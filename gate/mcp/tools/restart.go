@@ -16,6 +16,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/containerexec"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/podselect"
 )
@@ -52,6 +53,9 @@ func (s *Server) restart(ctx context.Context, in restartInput) (restartResult, e
 		return restartResult{}, err
 	}
 	name := cmp.Or(service.Name, names.RuntimeContainer)
+	if err := containerexec.SaveKeys(ctx, s.caller, e, []string{name}); err != nil {
+		return restartResult{}, err
+	}
 	patch, asked := power.Restarting(e, []string{name})
 	if hold := names.AnnotationHoldOf(name); in.Hold {
 		patch.Metadata.Annotations[hold] = &asked
@@ -63,7 +67,7 @@ func (s *Server) restart(ctx context.Context, in restartInput) (restartResult, e
 	}
 	s.record(ctx, e, runtimev1.AgentRestarted)
 	if power.Asleep(e) {
-		if _, _, err := s.requestState(ctx, e, steading.StateRunning); err != nil {
+		if _, err := s.requestState(ctx, e, steading.StateRunning); err != nil {
 			return restartResult{}, err
 		}
 	}

@@ -89,7 +89,7 @@ func (s *Server) runningIn(ctx context.Context, e *steading.Environment, in cont
 		for _, c := range r.Running[:min(len(r.Running), maxListed-len(running))] {
 			running = append(running, runningCommand{Handle: newCommandRef(e, in.service, owner, c.ID).String(), Service: in.service, Command: c.Text})
 		}
-		if err != nil || conn.bound.Load() { // A bound connection has only one table.
+		if err != nil || conn.bound { // A bound connection has only one table.
 			break
 		}
 	}

@@ -98,6 +98,7 @@ func (s *Server) reachable(ctx context.Context) ([]*steading.Environment, error)
 func (s *Server) find(ctx context.Context, name string) (*steading.Environment, error) {
 	e, err := s.lookUp(ctx, name)
 	if err == nil {
+		e = s.caller.Settled(ctx, e)
 		s.caller.WarnOfExpiry(ctx, e)
 	}
 	return e, err

@@ -25,7 +25,8 @@ func Page(ctx context.Context, url, pluginURL string) func(gate.Sessions) http.H
 			if err != nil {
 				return webui.Session{}, err
 			}
-			return webui.Session{ID: person.Session, User: person.Name, Connect: func(ctx context.Context) (*rest.Config, error) {
+			isListed := func() bool { return sessions.IsListed(person) }
+			return webui.Session{ID: person.Session, User: person.Name, IsListed: isListed, Connect: func(ctx context.Context) (*rest.Config, error) {
 				config, err := sessions.Config(ctx, person)
 				if errors.Is(err, gate.ErrNoTenant) {
 					return nil, client.ErrNoTenant

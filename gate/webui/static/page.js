@@ -3,17 +3,42 @@
 // The only markup that is parsed here comes from the server's templates.
 const rules = { createHTML: (html) => html };
 const policy = window.trustedTypes?.createPolicy("page", rules) ?? rules;
-let stream, ending;
+let stream, ending, retry;
+
+// The server sends an event every ten seconds. A longer silence means that the connection was lost without an error.
+const maxSilence = 35000;
+const retryDelay = 5000;
+
+function reconnectIn(delay) {
+  clearTimeout(retry);
+  retry = setTimeout(() => {
+    showEnded();
+    connect();
+  }, delay);
+}
+
+// The delay keeps the warning from flashing when following a link closes the event stream.
+function showEnded() {
+  ending ??= setTimeout(() => (document.documentElement.dataset.stream = "ended"), 1000);
+}
 
 // Browsers allow six connections to a host, so a hidden tab closes its event stream.
 function connect() {
   stream?.close();
+  clearTimeout(retry);
   if (document.hidden) return;
   stream = new EventSource(location.href);
-  // The delay keeps the warning from flashing when following a link closes the event stream.
-  stream.onerror = () => (ending = setTimeout(() => (document.documentElement.dataset.stream = "ended"), 1000));
+  reconnectIn(maxSilence);
+  stream.addEventListener("alive", () => reconnectIn(maxSilence));
+  stream.onerror = () => {
+    showEnded();
+    // The browser reconnects after a network error, but not after an error status, such as that of a proxy during a restart.
+    if (stream.readyState === EventSource.CLOSED) reconnectIn(retryDelay);
+  };
   stream.onmessage = (event) => {
     clearTimeout(ending);
+    ending = undefined;
+    reconnectIn(maxSilence);
     const next = new DOMParser().parseFromString(policy.createHTML(JSON.parse(event.data)), "text/html");
     const focused = document.activeElement;
     merge(document.body, next.body);
@@ -107,4 +132,6 @@ window.navigation?.addEventListener("navigateerror", release);
 // A refused form is the response to a POST. This turns its history entry into a GET, so that Back shows the form, and does not submit it.
 if (document.getElementById("problem")) history.replaceState(null, "", location.href);
 document.addEventListener("visibilitychange", connect);
+window.addEventListener("online", connect);
+window.addEventListener("offline", connect);
 connect();

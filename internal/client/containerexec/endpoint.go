@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/url"
-	"strings"
 
 	"golang.org/x/crypto/ssh"
 	corev1 "k8s.io/api/core/v1"
@@ -15,7 +14,6 @@ import (
 	"k8s.io/client-go/util/exec"
 
 	"github.com/steading-dev/steading/agent"
-	"github.com/steading-dev/steading/agent/message"
 	"github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -103,15 +101,10 @@ func (d Endpoint) Carry(ctx context.Context, in io.Reader, out io.Writer) error 
 		return d.exec(ctx, query, remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said})
 	})
 	exit, exited := errors.AsType[exec.CodeExitError](err)
-	switch {
-	case !exited:
+	if !exited {
 		return err
-	case strings.HasPrefix(said.Text, "usage: agent"), strings.Contains(said.Text, message.NoSuchCommand):
-		return fmt.Errorf("environment %s has the agent of an earlier release, which does not support ssh: "+
-			"run kubectl steading stop %s, and then start the environment", d.target.Env.Name, d.target.Name())
-	default:
-		return fmt.Errorf("the agent of environment %s exited with code %d. %s", d.target.Env.Name, exit.Code, said.Text)
 	}
+	return fmt.Errorf("the agent of environment %s exited with code %d. %s", d.target.Env.Name, exit.Code, said.Text)
 }
 
 // Connect returns an SSH client, which stays connected until it is closed or ctx is done.

@@ -1,16 +1,10 @@
 package containerexec
 
 import (
-	"context"
-	"errors"
-	"io"
-	"net/url"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/tools/remotecommand"
-	"k8s.io/client-go/util/exec"
 
 	"github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -23,12 +17,5 @@ func TestPodWithoutSSHReportsARemedy(t *testing.T) {
 	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
 	if _, err := PodEndpoint(v, p, session.Author{}); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {
 		t.Errorf("without the agent: %v", err)
-	}
-	released := Endpoint{target: v, exec: func(_ context.Context, _ url.Values, s remotecommand.StreamOptions) error {
-		_, _ = io.WriteString(s.Stderr, "usage: agent install FILE | clone URL REF FOLDER | credential get | sample\n")
-		return exec.CodeExitError{Err: errors.New("exit code 1"), Code: 1}
-	}}
-	if _, err := released.Connect(t.Context()); err == nil || !strings.Contains(err.Error(), "kubectl steading stop") {
-		t.Errorf("with an earlier agent: %v", err)
 	}
 }

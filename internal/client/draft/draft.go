@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -41,14 +42,31 @@ func draftOf(e *steading.Environment) *steading.Environment {
 }
 
 // Evaluate creates a draft of an environment, waits for its plan, and deletes the draft, even after an interrupt.
-func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Result, err error) {
-	sweep(ctx, c, e.Namespace)
-	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
+func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (Result, error) {
+	draft := draftOf(e)
 	if stored, err := client.Get[steading.Environment](ctx, c, client.RefOf(e)); err == nil { // A new environment retains nothing.
 		if sizes := retainedSizes(stored, e); len(sizes) > 0 {
 			draft.Annotations[names.AnnotationPlanRetained] = strings.Join(sizes, ",")
 		}
 	}
+	return evaluate(ctx, c, draft, timeout)
+}
+
+// EvaluateMove is like [Evaluate], for moving an existing environment with its retained volumes to the context in its spec.
+func EvaluateMove(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (Result, error) {
+	draft := draftOf(e)
+	draft.Annotations[names.AnnotationPlanMove] = "true"
+	var sizes []string
+	for _, v := range e.Status.KeptVolumes {
+		sizes = append(sizes, strconv.FormatInt(v.Size.Value(), 10))
+	}
+	draft.Annotations[names.AnnotationPlanRetained] = strings.Join(sizes, ",")
+	return evaluate(ctx, c, draft, timeout)
+}
+
+func evaluate(ctx context.Context, c *client.Client, draft *steading.Environment, timeout time.Duration) (answer Result, err error) {
+	sweep(ctx, c, draft.Namespace)
+	lasting := context.WithoutCancel(ctx)
 	if err := c.CreateEnvironment(lasting, draft, client.DryRunNone); err != nil {
 		return answer, err
 	}
@@ -59,19 +77,14 @@ func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, ti
 	}()
 	ctx, cancel := client.WithTimeout(ctx, timeout)
 	defer cancel()
-	ignored := false
 	err = trace.Until(ctx, c, client.RefOf(draft), func(now *trace.Chain) bool {
-		if planned, ok := now.Claim.(*steading.Environment); ok && len(planned.Status.Plan) > 0 {
-			answer = Result{Steps: planned.Status.Plan, Verdict: *trace.PlanResultOf(planned.Status)}
-			ignored = trace.IgnoresPlanFor(planned)
+		if planned, ok := now.Claim.(*steading.Environment); ok && planned.Status.PlanVerdict != nil {
+			answer = Result{Steps: planned.Status.Plan, Verdict: *planned.Status.PlanVerdict}
 		}
 		return len(answer.Steps) > 0
 	})
-	switch {
-	case errors.Is(err, context.DeadlineExceeded):
+	if errors.Is(err, context.DeadlineExceeded) {
 		return Result{}, fmt.Errorf("admission did not answer within %s: ask an operator to check that the composition function and provider-runtime are running", timeout)
-	case ignored:
-		return Result{}, errors.New("this platform is too old for the plan command: upgrade it, or set the environment's spec.state to Planned")
 	}
 	return answer, err
 }

@@ -19,7 +19,7 @@ func retainedSizes(stored, e *steading.Environment) (all []string) {
 		delete(existing, names.VolumeClaim(client.TenantOf(e), name))
 	}
 	for _, v := range stored.Status.KeptVolumes {
-		if !hasComponent(e, v.Component) {
+		if returns := hasComponent(e, v.Component) && !hasComponent(stored, v.Component); !returns {
 			existing[v.Name] = v.Size.Value()
 		}
 	}

@@ -175,6 +175,7 @@ func TestRequestsMatchGitLabsGoClient(t *testing.T) {
 	const notes = "/projects/{}/merge_requests/{}/notes"
 	calls := map[string]struct{ function, options, answer string }{
 		"GET /user":                          {"CurrentUser", "", "User"},
+		"GET /projects/{}":                   {"GetProject", "", "Project"},
 		"GET /projects/{}/merge_requests":    {"ListProjectMergeRequests", "ListProjectMergeRequestsOptions", "BasicMergeRequest"},
 		"GET /projects/{}/merge_requests/{}": {"GetMergeRequest", "", "MergeRequest"},
 		"GET " + notes:                       {"ListMergeRequestNotes", "ListMergeRequestNotesOptions", "Note"},

@@ -24,6 +24,8 @@ const (
 type fakeForge struct {
 	*httptest.Server
 	lab bool
+	// repository is the description of the repository.
+	repository string
 
 	mu        sync.Mutex
 	comments  map[int]fakeComment
@@ -50,7 +52,7 @@ const me = 41
 
 func newFakeForge(t *testing.T, lab bool) (*fakeForge, *PullRequest) {
 	t.Helper()
-	f := &fakeForge{lab: lab, comments: map[int]fakeComment{}}
+	f := &fakeForge{lab: lab, repository: `{"visibility": "private"}`, comments: map[int]fakeComment{}}
 	mux := http.NewServeMux()
 	api, page := "/api/v3", "/acme/shop/pull/7"
 	pull, comments, comment, edit := "/repos/{}/{}/pulls/{}", "/repos/{}/{}/issues/{}/comments", "/repos/{}/{}/issues/comments/{}", http.MethodPatch
@@ -61,6 +63,7 @@ func newFakeForge(t *testing.T, lab bool) (*fakeForge, *PullRequest) {
 		statuses = "/projects/{}/statuses/{}"
 	}
 	f.handle(mux, http.MethodGet, api, "/user", f.user)
+	f.handle(mux, http.MethodGet, api, strings.TrimSuffix(statuses, "/statuses/{}"), func(request) string { return f.repository })
 	f.handle(mux, http.MethodGet, api, pull, f.pull)
 	f.handle(mux, http.MethodGet, api, strings.TrimSuffix(pull, "/{}"), f.open)
 	f.handle(mux, http.MethodGet, api, comments, f.list)

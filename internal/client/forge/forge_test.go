@@ -26,7 +26,7 @@ func TestFindJob(t *testing.T) {
 		},
 		"Forgejo below a path": {
 			variables: "FORGEJO_TOKEN=t GITHUB_SERVER_URL=https://code/git/ GITHUB_API_URL=https://code/git//api/v1" + opened,
-			want:      "https://code/git/acme/shop/pulls/7 https://code/git/api/v1/repos/acme/shop abc https://code/git/acme/shop/actions/runs/3 false",
+			want:      "https://code/git/acme/shop/pulls/7 https://code/git/api/v1/repos/acme/shop abc https://code/git/acme/shop/actions/runs/3?by_index=1 false",
 		},
 		"GitLab": {
 			variables: lab + "CI_MERGE_REQUEST_IID=7",
@@ -79,6 +79,9 @@ func useAll(t *testing.T, f *fakeForge, p *PullRequest) {
 	}
 	if got, err := p.Unlisted(t.Context(), []int{7, 101, 201, 999}); err != nil || !slices.Equal(got, []int{7, 999}) {
 		t.Errorf("the unlisted pull requests are %v: %v", got, err)
+	}
+	if private, err := p.IsPrivate(t.Context()); !private {
+		t.Errorf("the repository is not private: %v", err)
 	}
 	c := Comment{Key: "key", Text: "first", OnlyEdit: true}
 	stranger := f.store(me+1, c.marker()+"a stranger's")

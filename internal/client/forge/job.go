@@ -1,6 +1,6 @@
 // Package forge finds the pull request of a CI job, and reads and updates it on Forgejo, Gitea, GitHub or GitLab.
 //
-// It needs only eight API requests per forge, so it does not use their large client libraries.
+// It needs only a few API requests per forge, so it does not use their large client libraries.
 package forge
 
 import (
@@ -82,7 +82,8 @@ func actionsJob(getenv func(string) string) (Job, error) {
 	if strings.HasSuffix(p.api, gitea.apiPath) {
 		p.dialect = gitea
 		p.api = p.server + gitea.apiPath
-		run = getenv("GITHUB_RUN_NUMBER")
+		// Since 1.26, Gitea reads the number as a run's ID unless the query says otherwise. Forgejo ignores the query.
+		run = getenv("GITHUB_RUN_NUMBER") + "?by_index=1"
 	}
 	return Job{PullRequest: p, Commit: event.PullRequest.Head.SHA, Log: p.server + "/" + p.Repository + "/actions/runs/" + run}, nil
 }

@@ -1,6 +1,7 @@
 package forge
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -20,11 +21,13 @@ const (
 )
 
 // rateLimit reports whether a response is a refusal because of a rate limit, and returns the limit's remaining duration. GitHub also uses
-// the status 403 for a rate limit, so only the headers distinguish a limit from a missing permission.
+// the status 403 for a rate limit, so the headers distinguish a limit from a missing permission. A secondary limit may have neither
+// header, and is then named only in the message.
 func (r response) rateLimit(now time.Time) (time.Duration, bool) {
 	retryAfter := r.header.Get("Retry-After")
 	exhausted := r.limitHeader("Remaining") == "0"
-	if r.status != http.StatusTooManyRequests && (r.status != http.StatusForbidden || retryAfter == "" && !exhausted) {
+	named := retryAfter != "" || exhausted || bytes.Contains(r.body, []byte("secondary rate limit"))
+	if r.status != http.StatusTooManyRequests && (r.status != http.StatusForbidden || !named) {
 		return 0, false
 	}
 	if date, err := http.ParseTime(r.header.Get("Date")); err == nil { // Use the forge's clock, because the runner's may differ.

@@ -17,13 +17,14 @@ type limitedTransport struct {
 	until    time.Time
 	status   int
 	header   http.Header
+	body     string
 	requests int
 }
 
 func (l *limitedTransport) RoundTrip(*http.Request) (*http.Response, error) {
 	l.requests++
 	if time.Now().Before(l.until) {
-		return &http.Response{StatusCode: l.status, Header: l.header, Body: http.NoBody}, nil
+		return &http.Response{StatusCode: l.status, Header: l.header, Body: io.NopCloser(strings.NewReader(l.body))}, nil
 	}
 	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(`{"id": 41}`))}, nil
 }
@@ -39,6 +40,19 @@ func limited(t *testing.T, period time.Duration, status int, headers ...string) 
 	must(t, err)
 	job.Client = &http.Client{Transport: transport}
 	return job.PullRequest, transport
+}
+
+// GitHub's rate-limits-for-the-rest-api.md describes this response.
+func TestASecondaryLimitWithoutHeadersLastsAMinute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, transport := limited(t, time.Second, http.StatusForbidden)
+		transport.body = `{"message": "You have exceeded a secondary rate limit. Please wait a few minutes before you try again."}`
+		began := time.Now()
+		_, err := p.send(t.Context(), http.MethodGet, "/user", nil, nil)
+		if err != nil || time.Since(began) != time.Minute {
+			t.Errorf("got the error %v after %s", err, time.Since(began))
+		}
+	})
 }
 
 func TestARequestWaitsForTheEndOfARateLimit(t *testing.T) {

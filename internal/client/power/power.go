@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 )
 
 // defaultAwake is how long a start overrides the scheduled hours and the idle timeout.
@@ -42,16 +42,9 @@ func (o *Change) Check(e *steading.Environment) error {
 		return fmt.Errorf("the environment is Planned, and changing its state would apply the plan; to do so, set spec.state to %s with kubectl edit", o.State)
 	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && len(e.Spec.Services) == 0 && e.Status.Context == nil:
 		return errors.New("the environment has nothing to run: set spec.runtime.image or spec.version")
-	case o.Restart && e.Status.Power != "" && !Observes(e):
-		return errors.New("this platform is too old for a restart: stop and start the environment")
 	default:
 		return gitops.CheckState(e, string(e.Spec.State), string(o.State))
 	}
-}
-
-// Observes reports whether the platform sets the Observed condition, which implies that it supports restarts.
-func Observes(e *steading.Environment) bool {
-	return e.Status.GetCondition(steading.ConditionObserved).Reason != ""
 }
 
 // Asleep reports whether an environment is stopped because it is outside its scheduled hours or idle.

@@ -2,35 +2,15 @@ package trace
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Addresses returns the name, URL and access level of each host that an environment exposes.
-func Addresses(e *steading.Environment) []steading.Address {
-	scheme, host, _ := strings.Cut(e.Status.URL, "://")
-	first, rest, ok := strings.Cut(host, ".")
-	if len(e.Status.Addresses) > 0 || !ok {
-		return e.Status.Addresses
-	}
-	// Platforms up to v0.3.0 report only the first host's URL, so derive the others. They differ from it only in the first DNS label.
-	hosts := e.Spec.Expose.Hosts()
-	if !slices.Contains(hosts, first) {
-		hosts = []string{first}
-	}
-	var all []steading.Address
-	for _, name := range hosts {
-		all = append(all, steading.Address{Name: name, URL: scheme + "://" + name + "." + rest, Access: cmp.Or(e.Status.Access, steading.AccessPublic)})
-	}
-	return all
-}
-
 // AddressOf returns the URL of an exposed service, or "".
 func AddressOf(e *steading.Environment, service string) string {
-	for _, a := range Addresses(e) {
+	for _, a := range e.Status.Addresses {
 		if a.Name == service {
 			return a.URL
 		}
@@ -84,7 +64,7 @@ func invited(people steading.People) string {
 // PublicNote returns a note about the URLs and paths that do not require sign-in, or "" if there are none.
 func PublicNote(e *steading.Environment) string {
 	var public []string
-	for _, a := range Addresses(e) {
+	for _, a := range e.Status.Addresses {
 		if !a.Access.NeedsLogin() {
 			public = append(public, a.URL)
 		}
@@ -104,5 +84,5 @@ func PublicNote(e *steading.Environment) string {
 
 // AwaitsCertificate reports whether an environment has URLs whose certificate is still being issued.
 func AwaitsCertificate(e *steading.Environment) bool {
-	return len(Addresses(e)) > 0 && e.Status.GetCondition(steading.ConditionCertificateReady).Reason == steading.ReasonIssuing
+	return len(e.Status.Addresses) > 0 && e.Status.GetCondition(steading.ConditionCertificateReady).Reason == steading.ReasonIssuing
 }

@@ -16,7 +16,9 @@ import (
 
 // help holds the documentation's entry for a condition reason. Do is the advice on what to do.
 type help struct {
-	Do string `json:"do"`
+	Do         string               `json:"do"`
+	Means      string               `json:"means"`
+	Conditions []xpv2.ConditionType `json:"conditions"`
 }
 
 var manual = sync.OnceValue(func() (entries map[string]help) {

@@ -3,8 +3,10 @@ package trace
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 )
@@ -18,8 +20,13 @@ func (r *chainBuilder) data(ctx context.Context, e *steading.Environment) {
 	}
 	for _, v := range e.Status.KeptVolumes {
 		from := "of the removed component " + v.Component
-		if v.Component == "" {
+		switch {
+		case v.Name == names.DockerClaim(client.TenantOf(e)):
+			from = "of the removed docker sidecar"
+		case v.Component == "":
 			from = "removed from spec.volumes"
+		case slices.ContainsFunc(e.Spec.Components, func(c steading.Component) bool { return c.Name == v.Component }):
+			from = "removed from the chart of component " + v.Component
 		}
 		if v.InUse {
 			from += ", in use until that change is deployed"

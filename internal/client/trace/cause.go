@@ -11,6 +11,9 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
+// stillReconciling is the message of a cause for which the status has none.
+const stillReconciling = "the platform is still reconciling the claim"
+
 // causeOf returns the cause of a claim's failure or wait, or nil. It derives the cause from the claim's conditions, so that owners and
 // operators see the same cause despite their different permissions. It uses a broken [Part] instead if the conditions do not reflect that
 // part's failure, or only refer to it.
@@ -26,15 +29,20 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	}
 	cause := &Cause{
 		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Path: path,
-		Message: cmp.Or(culprit.Message, s.Message, "the platform is still reconciling the claim"),
+		Message: cmp.Or(culprit.Message, s.Message, stillReconciling), Unspecific: culprit.Message == "",
 	}
 	cause.Advice = adviceFor(cause, s)
 	switch xpv2.ConditionReason(cause.Reason) {
 	case xpv2.ReasonReconcileError:
 		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
 	case steading.ReasonRollingOut:
-		if end := path[len(path)-1]; end.isPendingPod() {
-			cause.Message = cmp.Or(end.Message, cause.Message)
+		if end := path[len(path)-1]; end.isPendingPod() && end.Message != "" {
+			cause.Message = end.Message
+			cause.Unspecific = false
+		}
+		if s.Phase == string(steading.EnvironmentFailed) && s.Message != "" { // Crossplane writes the conditions after the phase and the message.
+			cause.Message = s.Message
+			cause.Unspecific = false
 		}
 	case steading.ReasonDeployFailed, steading.ReasonVolumeDeleting, steading.ReasonVolumeLost, steading.ReasonRestoreUnfinished:
 		if isLoss(cause, conditions) { // The message already contains the remedies.
@@ -47,7 +55,7 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 
 // adviseOnRestore replaces the advice for a crashing container while a restore has paused the environment. cause may be nil.
 func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {
-	if cause != nil && cause.Reason == string(steading.ReasonContainerCrashing) && isRestoring(status) {
+	if cause != nil && cause.Reason == string(steading.ReasonContainerCrashing) && status.PausedBy != nil && status.PausedBy.Kind == "TenantRestore" {
 		cause.Advice = "Wait for the restore that is in progress, which may fix the crash."
 	}
 }
@@ -74,16 +82,22 @@ func componentFlag(path []Part) string {
 }
 
 // worstCondition returns the most urgent condition, or the zero value. Among equally urgent conditions it returns the first. The conditions
-// for which [claimstatus.IsMinor] is true count only if the claim is otherwise healthy.
+// for which [claimstatus.IsMinor] is true count only if the claim is otherwise healthy. A missing certificate issuer comes last, because
+// it would hide the problems of every environment on its platform.
 func worstCondition(s Summary, conditions []Part) Part {
-	var worst Part
+	var worst, noIssuer Part
 	for _, c := range conditions {
 		switch {
 		case claimstatus.Of(xpv2.ConditionReason(c.Reason)).Secondary:
 		case claimstatus.IsMinor(xpv2.ConditionType(c.Name)) && s.State != Good && !slices.Contains(losses, xpv2.ConditionReason(c.Reason)):
+		case c.Reason == string(steading.ReasonNoCertificate):
+			noIssuer = c
 		case c.State.Urgency() > worst.State.Urgency():
 			worst = c
 		}
+	}
+	if worst.State == "" {
+		return noIssuer
 	}
 	return worst
 }

@@ -38,7 +38,7 @@ func TestCause(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: tc.phase, Message: tc.message}}
+			e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: tc.phase, Message: tc.message, Stale: name == "ClusterIsLost"}}
 			if tc.phase == steading.EnvironmentDeletionBlocked {
 				e.DeletionTimestamp = new(metav1.Now())
 			}
@@ -120,15 +120,14 @@ func TestAContainerThatEndedWithItsNodeIsNotTheCause(t *testing.T) {
 
 func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
 	for name, tc := range map[string]struct {
-		holder        *steading.Holder
-		message, want string
+		holder *steading.Holder
+		want   string
 	}{
-		"Restore":         {holder: &steading.Holder{Kind: "TenantRestore"}, want: "Wait for the restore"},
-		"Export":          {holder: &steading.Holder{Kind: "TenantExport"}, want: "Read the container's log"},
-		"EarlierPlatform": {message: "paused for TenantRestore undo, until noon", want: "Wait for the restore"},
+		"Restore": {holder: &steading.Holder{Kind: "TenantRestore"}, want: "Wait for the restore"},
+		"Export":  {holder: &steading.Holder{Kind: "TenantExport"}, want: "Read the container's log"},
 	} {
 		status := steading.EnvironmentStatus{PausedBy: tc.holder}
-		status.SetConditions(xpv2.Condition{Type: steading.ConditionPaused, Status: corev1.ConditionTrue, Message: tc.message})
+		status.SetConditions(xpv2.Condition{Type: steading.ConditionPaused, Status: corev1.ConditionTrue})
 		cause := &Cause{Reason: "ContainerCrashing", Advice: "Read the container's log"}
 		adviseOnRestore(cause, status)
 		if !strings.HasPrefix(cause.Advice, tc.want) {

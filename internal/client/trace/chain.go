@@ -1,11 +1,12 @@
 // Package trace reads a claim and the resources created for it, as far as the caller's permissions allow, and determines the cause of a
-// failure or a wait. The commands status and why and the web UI all display this model. Its text comes from users and must be escaped.
+// failure or a wait. The commands status and why, the web UI and the MCP tools all display this model. Its text comes from users and must be escaped.
 package trace
 
 import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
 	"github.com/steading-dev/steading/internal/client"
 )
 
@@ -32,6 +33,8 @@ type Chain struct {
 	Problems []Problem `json:"-"`
 	// Behind is true if the status does not yet reflect the claim's last change. Only [Follow] sets it.
 	Behind bool `json:"-"`
+	// Anticipated is true if the claim is not ready yet, and [Chain.Anticipate] has derived this chain.
+	Anticipated bool `json:"-"`
 }
 
 // State is the overall health of a claim or of a [Part].
@@ -99,6 +102,16 @@ type Cause struct {
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message"`
 	Advice  string `json:"advice,omitempty"`
+	// Actor can take Action to resolve the cause. Log is nil unless Advice refers to a log of the runtime or of a service.
+	Actor  Actor              `json:"actor,omitempty"`
+	Action claimstatus.Action `json:"action,omitempty"`
+	Log    *Log               `json:"log,omitempty"`
+	// Activity describes a wait whose Message names internal objects, or is unspecific. See [Cause.Headline].
+	Activity string `json:"activity,omitempty"`
+	// Unspecific is true if no part has a message. Message is then the claim's status message, which may be about something else.
+	Unspecific bool `json:"-"`
+	// Since is when the cause began. It is zero if that is not known.
+	Since time.Time `json:"-"`
 	// Path lists the parts from the claim down to the part that is the cause. Their Parts fields are empty.
 	Path []Part `json:"path"`
 }

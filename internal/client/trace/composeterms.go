@@ -48,9 +48,10 @@ var (
 	volumeAdvice = regexp.MustCompile(`The environment has \d+ volumes?, and a volume without a size takes .* for each new volume`)
 )
 
-// InUserTerms rewords a message about an environment that was created from a compose file. It replaces the claim's fields, which the user
-// has never seen, with the keys of that file and the flags of up. For any other claim, it returns the message unchanged.
+// InUserTerms rewords a message about an environment, beginning with [WithoutInternalNames]. If the environment was created from a compose
+// file, it also replaces the claim's fields, which the user has never seen, with the keys of that file and the flags of up.
 func InUserTerms(claim client.Claim, message string) string {
+	message = WithoutInternalNames(claim, message)
 	e, ok := claim.(*steading.Environment)
 	if !ok || e.Annotations[names.AnnotationProject] == "" || len(e.Spec.Services) == 0 {
 		return message
@@ -66,6 +67,8 @@ func describeVolumes(volumes []steading.Volume) string {
 		name := v.Name
 		if v.Synced {
 			name = "the project directory"
+		} else if name == names.MountsVolume {
+			name = "the project directory's writable mounts"
 		}
 		all = append(all, name+" ("+string(cmp.Or(v.Size, steading.DefaultVolumeSize))+")")
 	}

@@ -16,7 +16,7 @@ const shownRefusals = 5
 // refusalCauses explains the reasons of refusals.
 var refusalCauses = map[steading.RefusalReason]string{
 	steading.RefusedNotListed:          "not in the allowlist",
-	steading.RefusedPrivateAddress:     "resolves to a private IP address: allow its network",
+	steading.RefusedPrivateAddress:     "resolves to a private IP address: add that address to the host's field \"at\"",
 	steading.RefusedOtherHost:          "requested on a connection to another host",
 	steading.RefusedNoHostname:         "TLS without a server name",
 	steading.RefusedTooManyConnections: "too many open connections",

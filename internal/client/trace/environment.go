@@ -21,12 +21,7 @@ func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment)
 	r.services(e)
 	r.data(ctx, e)
 	r.Stages = stagesOf(e, time.Now())
-	if p := r.Root.find(KindCondition, string(steading.ConditionComponentsDeployed)); p != nil {
-		for _, c := range e.Status.Components {
-			state := cmp.Or(componentStates[c.State], Waiting)
-			p.Parts = append(p.Parts, Part{Kind: KindComponent, Name: c.Name, State: state, Reason: string(c.State), Message: c.Message})
-		}
-	}
+	r.components(e)
 	switch {
 	case !ownsNamespace(e):
 	case e.Status.Context.Name != steading.PlatformContext:
@@ -37,6 +32,18 @@ func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment)
 		for _, q := range list[corev1.ResourceQuota](ctx, r, quotaIn(e)) {
 			r.Quota = namespaceQuota(q.Status)
 		}
+	}
+}
+
+// components adds each component below the condition that reports on all of them, if the chain has that condition.
+func (c *Chain) components(e *steading.Environment) {
+	p := c.Root.find(KindCondition, string(steading.ConditionComponentsDeployed))
+	if p == nil {
+		return
+	}
+	for _, one := range e.Status.Components {
+		state := cmp.Or(componentStates[one.State], Waiting)
+		p.Parts = append(p.Parts, Part{Kind: KindComponent, Name: one.Name, State: state, Reason: string(one.State), Message: one.Message})
 	}
 }
 

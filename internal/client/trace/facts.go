@@ -30,7 +30,12 @@ func (c *Chain) environmentFacts(e *steading.Environment, tenant *steading.Tenan
 	s := e.Status
 	preview := PreviewOf(e)
 	c.Facts = append(c.Facts, preview.Facts()...)
-	c.fact("Person", c.Person)
+	if e.Spec.Person == "" && c.Person != "" { // The summary then names the creator.
+		c.fact("Belongs to", "the tenant's owners")
+		c.fact("Created by", c.Person)
+	} else {
+		c.fact("Person", c.Person)
+	}
 	c.fact("Shared with", describeColleagues(e.Spec.SharedWith)...)
 	c.fact("Namespace", s.Namespace)
 	if s.Image != nil {
@@ -55,7 +60,7 @@ func (c *Chain) environmentFacts(e *steading.Environment, tenant *steading.Tenan
 	}
 	c.egressFacts(s.Egress, tenant, "kubectl steading network "+c.Tenant+"/"+e.Name+" --allow-host ")
 	c.fact("Host", s.Hostname)
-	for _, a := range Addresses(e) {
+	for _, a := range e.Status.Addresses {
 		c.fact("Address", a.URL+" ("+Audience(e.Spec.People, a)+")")
 		c.fact("Routes", routesOf(e.Spec.Expose, a.Name)...)
 	}
@@ -79,9 +84,17 @@ func (c *Chain) environmentFacts(e *steading.Environment, tenant *steading.Tenan
 		c.fact("Kept awake by", signs...)
 		c.fact("Expires", date(s.Schedule.ExpiresAt))
 	}
+	c.fact("Backups", skippedBackups[s.DefaultBackupsSkipped])
 	for _, step := range s.Plan {
 		c.fact("Plan", step)
 	}
+}
+
+// skippedBackups explains why an environment gets neither nightly backups nor a last backup by default.
+var skippedBackups = map[steading.BackupSkipReason]string{
+	steading.SkippedPreview:          "none by default, because this is a preview",
+	steading.SkippedAgent:            "none by default, because this is the environment of a coding agent",
+	steading.SkippedStoreUnreachable: "none by default, because its cluster cannot reach the object store: ask an operator to run kubectl steading install with --zone or --bucket",
 }
 
 // describeClass returns the name of a class with its extended resources, such as "gpu, 1 nvidia.com/gpu".

@@ -114,8 +114,8 @@ func (r *chainBuilder) deployerOf(pod *corev1.Pod) *Part {
 }
 
 // runtimePart returns the part that deploys the runtime and the services.
-func (r *chainBuilder) runtimePart() *Part {
-	return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
+func (c *Chain) runtimePart() *Part {
+	return cmp.Or(c.Root.find("Release", names.Environment(c.Tenant, c.Name)), c.Root.find(KindCondition, string(steading.ConditionDeployed)), &c.Root)
 }
 
 func podPart(pod *corev1.Pod) Part {

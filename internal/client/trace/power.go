@@ -7,16 +7,11 @@ import (
 	"github.com/steading-dev/steading/internal/client/power"
 )
 
-// StartFailed returns a predicate that reports whether a start has failed. If p changed the claim, the predicate ignores a failure that was
-// already in the status before.
-func StartFailed(to power.Change, before *steading.Environment, p power.Patch) func(*Chain) bool {
-	// current is true once the status is known to reflect the patch. Older platforms do not set the Observed condition, so for them wait
-	// until the status message changes.
-	current := p == power.Patch{} || power.Observes(before) || before.Status.Phase == steading.EnvironmentPending
+// StartFailed returns a predicate that reports whether a start has failed.
+func StartFailed(to power.Change) func(*Chain) bool {
 	return func(c *Chain) bool {
 		e, ok := c.Claim.(*steading.Environment)
-		current = current || c.Message != before.Status.Message
-		return ok && to.State == steading.StateRunning && current && c.Failed() && (!to.Restart || !e.AwaitsRestart())
+		return ok && to.State == steading.StateRunning && c.Failed() && (!to.Restart || !e.AwaitsRestart())
 	}
 }
 

@@ -74,7 +74,14 @@ func (c *Chain) conditionProblems() (all []Problem) {
 		if message == "" {
 			message = "the condition " + string(condition.Type) + " has the reason " + string(condition.Reason)
 		}
-		all = c.withProblem(all, Problem{Message: message, Advice: adviceFor(&Cause{Reason: string(condition.Reason)}, c.Summary)})
+		messages := []string{message}
+		if condition.Type == steading.ConditionBackedUp { // It has a line for each problem, and the reason of the first.
+			messages = strings.Split(message, "\n")
+		}
+		all = c.withProblem(all, Problem{Message: messages[0], Advice: adviceFor(&Cause{Reason: string(condition.Reason)}, c.Summary)})
+		for _, further := range messages[1:] {
+			all = c.withProblem(all, Problem{Message: further})
+		}
 	}
 	return all
 }

@@ -54,6 +54,7 @@ var classifications = map[xpv2.ConditionType]classification{
 	steading.ConditionRepositoryCurrent:  {kinds: "Environment", problem: "False"},
 	steading.ConditionDataKept:           {kinds: "Environment", problem: "False"},
 	steading.ConditionVolumesGrown:       {kinds: "Environment", problem: "False"},
+	steading.ConditionVolumesHealthy:     {kinds: "Environment Tenant", problem: "False"},
 	steading.ConditionListening:          {kinds: "Environment", problem: "False"},
 	steading.ConditionGateReady:          {kinds: "Environment", problem: "False"},
 	steading.ConditionEgressReady:        {kinds: "Environment", problem: "False"},
@@ -67,7 +68,7 @@ var classifications = map[xpv2.ConditionType]classification{
 	steading.ConditionDefinitionsCurrent: {kinds: allKinds, problem: "False"},
 	steading.ConditionProcessed:          {kinds: allKinds, problem: "False"},
 	steading.ConditionNotified:           {kinds: "Tenant", problem: "False"},
-	steading.ConditionBackedUp:           {kinds: "Tenant", problem: "False"},
+	steading.ConditionBackedUp:           {kinds: "Tenant", problem: "False", harmless: "NoSchedule"},
 	steading.ConditionHomeReady:          {kinds: "Tenant", problem: "False"},
 	steading.ConditionReachable:          {kinds: "Context", problem: "False", warnings: "Reachable"},
 	steading.ConditionGuarded:            {kinds: "Context", problem: "False"},
@@ -108,6 +109,17 @@ func reported(t *testing.T, claim client.Claim, backups ...client.Backup) string
 		text.WriteString("\n" + p.Message)
 	}
 	return text.String()
+}
+
+func TestEachProblemOfATenantsBackupsIsListed(t *testing.T) {
+	tenant := readyClaim(steading.TenantKind, xpv2.Condition{
+		Type: steading.ConditionBackedUp, Status: corev1.ConditionFalse, Reason: steading.ReasonExportFailed, Message: "shop has failed\nblog has shrunk",
+	})
+	s, _ := summarize(tenant)
+	c := &Chain{Summary: s, Claim: tenant}
+	if got := c.conditionProblems(); len(got) != 2 || got[0].Advice == "" || got[1] != (Problem{Message: "blog has shrunk"}) {
+		t.Errorf("got %+v, want two problems, of which only the first has the advice for the reason", got)
+	}
 }
 
 func TestEveryConditionIsClassified(t *testing.T) {
@@ -159,18 +171,20 @@ func TestEveryConditionThatIndicatesAProblemIsReported(t *testing.T) {
 // Each reason of a failure is in one of these lists. The reasons in sent cause a notification with at least one of their conditions. Those in
 // notSent cause none by themselves: the user who made the change sees them, the claim still works, or the phase Failed is sent instead.
 const (
-	sent = `AddressRefused BackingOff BackupInFuture BundleShrunk CAMismatch CannotRestrict CiphertextRefused ContextImmutable CredentialExpiring
+	sent = `AddressRefused BackingOff BackupInFuture BundleRefused BundleShrunk CAMismatch CannotRestrict CiphertextRefused ContextImmutable CredentialExpiring
 		CredentialMissing CredentialRefused DefinitionsOutdated DestinationDenied EgressProxyDown EngineGroupRefused ExportFailed GuardRailsNotWritten
-		HookFailed JobNamespaceRefused KubeVirtMissing NamespaceBlocked NoDestination RehearsalFailed RestoreUnfinished RunnerImageMissing ScheduleRefused
+		HookFailed JobNamespaceRefused KubeVirtMissing NamespaceBlocked NoDestination RehearsalFailed RestoreFailed RestoreUnfinished RolledBack RunnerImageMissing ScheduleRefused
 		ScopeGone ServerBroken ServerUnreachable ServerUnsupported StoreNearlyFull TargetUnreachable TemplateRefused TokenMissing TokenRefused
-		UpdateFailed VolumeDeleting VolumeLost WaitingForDependents WindowMissed WrongAnswer`
-	notSent = `AllContextsFull BelowFloor BuildsDenied BundleRefused ChartNotResolved ChartRefused ClassCannotChange ClassDenied ClassUnavailable
+		UpdateFailed VolumeDeleting VolumeLost WaitingForDependents WindowMissed WrongAnswer BackupHeld BackupsOverdue DataOmitted
+		KeysLost SharedDiskFailing VolumeFull VolumeNearlyFull VolumeOutOfInodes VolumeReadOnly`
+	notSent = `AllContextsFull BelowFloor BuildsDenied ChartNotResolved ChartRefused ClassCannotChange ClassDenied ClassUnavailable
 		ComponentRefused ContainerCrashing ContextFull ContextNotRunning DeliveryFailed DeployFailed DockerDenied EnvironmentLimitReached
 		ForeignNamespace ForeignRelease GateDown GateMissing HomeCannotShrink HostSecretUnusable HostTaken ImageDenied ImagePull IssueFailed
-		NameRefused NeedsCluster NoCertificate NoContextRunning NoSchedule NotCheckedOut NotGuarded NotListening NotOurs OperatorMissing
+		LastBackupExists
+		NameRefused NeedsCluster NoCertificate NoContextRunning NotCheckedOut NotGuarded NotListening NotOurs OperatorMissing
 		OverEnvironmentCap OverMachineSize OverTenantTotal PersonLimitReached PlatformClusterDenied QuotaExceeded ReceiversInvalid ResizeFailed
-		RestoreFailed RolledBack RouteRefused ServiceMissing ServicesInvalid SideDoor TenantNotReady UnknownContext Unschedulable UpdatesUnknown
-		UseUnknown ValuesUnusable`
+		RouteRefused ServiceMissing ServicesInvalid SideDoor TenantNotReady UnknownContext Unschedulable UpdatesUnknown
+		SaveFailing UseUnknown ValuesUnusable VolumeUnbound`
 )
 
 func TestEveryFailureIsMarkedAsSentOrNotSent(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/settling"
 )
 
 // ServicesOf returns the current states of an environment's services. It reads the pods only while the claim's status may lag behind them,
@@ -30,7 +31,8 @@ func isDeploying(e *steading.Environment) bool {
 
 // isUnschedulable reports whether the environment is unschedulable. It is false during the brief scheduling delay of every start.
 func isUnschedulable(e *steading.Environment) bool {
-	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
+	reason := e.Status.GetCondition(steading.ConditionDeployed).Reason
+	return reason == steading.ReasonUnschedulable || reason == steading.ReasonVolumeUnbound
 }
 
 // progress updates r.Services, and the corresponding parts of the chain, from the state of the pods.
@@ -101,7 +103,8 @@ func (c *Chain) Settles() bool {
 	underWay := func(s steading.ServiceStatus) bool {
 		return s.State == steading.ServiceStarting || s.State == steading.ServiceWaiting
 	}
-	return e.Status.Phase == steading.EnvironmentRunning || slices.ContainsFunc(e.Status.Services, underWay) && !slices.ContainsFunc(c.Services, underWay)
+	return e.Status.Phase == steading.EnvironmentRunning || settling.Is(e) ||
+		slices.ContainsFunc(e.Status.Services, underWay) && !slices.ContainsFunc(c.Services, underWay)
 }
 
 // stateByPods derives a service's state from its pods, and returns "" if there are none. It does not detect failures, because the claim's

@@ -11,7 +11,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 )
 
 // A chainBuilder is a Chain under construction.
@@ -30,13 +30,9 @@ func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, er
 // read builds a chain. ctx must have a [client.Cache].
 func read(ctx context.Context, c *client.Client, claim client.Claim) *chainBuilder {
 	c.Prefetch(ctx, sourcesOf(claim)...)
-	s, status := summarize(claim)
-	r := &chainBuilder{Chain: Chain{Summary: s, Claim: claim}, caller: c}
-	conditions := addPendingAdmission(claim, s, conditionParts(status, claim.GetDeletionTimestamp() != nil))
-	if i := slices.IndexFunc(conditions, func(p Part) bool { return p.Name == string(steading.ConditionDeployed) }); i >= 0 && checkIsOverdue(claim) {
-		conditions[i].State = Broken
-	}
-	r.Root = Part{Kind: s.Kind, Namespace: claim.GetNamespace(), Name: s.Name, State: s.State, Reason: s.Phase, Parts: r.composites(ctx)}
+	chain, conditions := newChain(claim)
+	r := &chainBuilder{Chain: chain, caller: c}
+	r.Root.Parts = r.composites(ctx)
 	if len(r.Root.Parts) == 0 {
 		r.Root.Parts = slices.Clone(conditions)
 	}
@@ -54,14 +50,7 @@ func read(ctx context.Context, c *client.Client, claim client.Claim) *chainBuild
 		r.tenantFacts(claim)
 	}
 	r.events(ctx, eventsOf(claim))
-	r.Cause = causeOf(s, conditions, r.Root)
-	if e, ok := claim.(*steading.Environment); ok {
-		adviseOnRestore(r.Cause, e.Status)
-		adviseOnRollback(r.Cause, s, e.Status)
-	}
-	if processed := status.GetCondition(steading.ConditionProcessed); processed.Reason == steading.ReasonNotProcessed && claim.GetDeletionTimestamp() == nil {
-		r.setUnprocessed(processed.Message)
-	}
+	r.explain(conditions)
 	return r
 }
 

@@ -17,7 +17,7 @@ func MayHaveLog(rollback *steading.Rollback) bool {
 		return true
 	}
 	switch xpv2.ConditionReason(rollback.Reason) {
-	case steading.ReasonDeployFailed, steading.ReasonQuotaExceeded, steading.ReasonUnschedulable, steading.ReasonImagePull:
+	case steading.ReasonDeployFailed, steading.ReasonQuotaExceeded, steading.ReasonUnschedulable, steading.ReasonVolumeUnbound, steading.ReasonImagePull:
 		return false
 	default:
 		return true

@@ -31,9 +31,9 @@ func ImageOf(e *steading.Environment, s steading.Service) string {
 
 // services adds each service below the part that deploys it, and adds a fact with the service's image, ports and share of the environment's
 // size.
-func (r *chainBuilder) services(e *steading.Environment) {
-	r.Services = e.Status.Services
-	parent := r.runtimePart()
+func (c *Chain) services(e *steading.Environment) {
+	c.Services = e.Status.Services
+	parent := c.runtimePart()
 	for _, s := range e.Status.Services {
 		state := StateOfService(s.State)
 		parent.Parts = append(parent.Parts, Part{Kind: KindService, Name: s.Name, State: state, Reason: string(s.State), Message: s.Message})
@@ -49,7 +49,7 @@ func (r *chainBuilder) services(e *steading.Environment) {
 				words = append(words, seen.CPU.String()+" CPU", Short(seen.Memory)+" memory")
 			}
 		}
-		r.fact("Services", words...)
+		c.fact("Services", words...)
 	}
 }
 

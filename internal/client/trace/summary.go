@@ -86,7 +86,7 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	switch {
 	case isEnvironment && AwaitsRoom(e.Status):
 		return Waiting
-	case isEnvironment && isStale(e.Status), slices.ContainsFunc(status.Conditions, breaksClaim):
+	case isEnvironment && e.Status.Stale, slices.ContainsFunc(status.Conditions, breaksClaim):
 		return Broken
 	case awaitsResult(claim), ready.Status != corev1.ConditionTrue, ready.ObservedGeneration != 0 && ready.ObservedGeneration < claim.GetGeneration(),
 		s.Phase == "Pending", s.Phase == "Provisioning", s.Phase == Stopping, s.Phase == Starting:
@@ -121,4 +121,9 @@ func phaseOf(e *steading.Environment) string {
 	default:
 		return string(s.Phase)
 	}
+}
+
+// AwaitsRoom reports whether admission's refusal of an environment is temporary. Such a refusal has the same reason as a lasting one.
+func AwaitsRoom(status steading.EnvironmentStatus) bool {
+	return status.LastRefusalTemporary && Fails(status.GetCondition(steading.ConditionAdmitted))
 }

@@ -28,7 +28,9 @@ func (c *Chain) Unprocessed() bool {
 func (c *Chain) setUnprocessed(message string) {
 	root := c.Root
 	root.Parts = nil
-	c.Cause = &Cause{State: Waiting, Reason: string(steading.ReasonNotProcessed), Message: message, Path: []Part{root}}
+	c.Cause = &Cause{
+		State: Waiting, Reason: string(steading.ReasonNotProcessed), Message: message, Actor: ActorOperator, Action: claimstatus.ActionFollowAdvice, Path: []Part{root},
+	}
 }
 
 // MayBeUnprocessed reports whether a claim may have waited too long for Crossplane or the composition function. Only [Follow] can confirm

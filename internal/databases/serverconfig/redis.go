@@ -162,11 +162,11 @@ func (r *Redis) Persistence() Persistence {
 	// Before version 6.2, any argument disables the default snapshots.
 	savesByDefault := len(s.args) == 0 || name != "redis" || databases.MajorVersion(tag) == 0 || databases.MajorVersion(tag) > 6
 	switch {
-	case r.isOn("appendonly"), r.isBitnami() && !r.has("appendonly") && cmp.Or(s.variables[strings.ToUpper(name)+"_AOF_ENABLED"], "yes") == "yes":
+	case r.isOn("appendonly"), r.server.isBitnami() && !r.has("appendonly") && cmp.Or(s.variables[strings.ToUpper(name)+"_AOF_ENABLED"], "yes") == "yes":
 		return EachWrite
 	case r.has("save") && r.value("save") == "", strings.EqualFold(r.value("shutdown-on-sigterm"), "nosave"):
 		return NotOnShutdown
-	case r.Unread != "", s.launch != asMain, r.isBitnami(), !slices.Contains(s.product.Images, name), !isKnown(r.value("save")):
+	case r.Unread != "", s.launch != asMain, r.server.isBitnami(), !slices.Contains(s.product.Images, name), !isKnown(r.value("save")):
 		return Uncertain
 	case r.has("save"), savesByDefault:
 		return OnShutdown
@@ -178,7 +178,7 @@ func (r *Redis) Persistence() Persistence {
 // Dir returns the directory in which the server writes its files.
 func (r *Redis) Dir() string {
 	dir := r.server.product.Data
-	if name, _ := databases.NameAndTag(r.server.container.Image); r.isBitnami() {
+	if name, _ := databases.NameAndTag(r.server.container.Image); r.server.isBitnami() {
 		dir = path.Join("/bitnami", name, "data")
 	}
 	if own := r.value("dir"); path.IsAbs(own) {
@@ -188,6 +188,6 @@ func (r *Redis) Dir() string {
 }
 
 // isBitnami reports whether the image is one of Bitnami's, which have other defaults than the server.
-func (r *Redis) isBitnami() bool {
-	return strings.HasPrefix(path.Base(path.Dir(r.server.container.Image)), "bitnami")
+func (s Server) isBitnami() bool {
+	return strings.HasPrefix(path.Base(path.Dir(s.container.Image)), "bitnami")
 }

@@ -8,10 +8,11 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/settling"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
-// slowStop is how long to wait for a service to stop before printing a hint about other possible causes.
+// slowStop is how long to wait for a service to stop before printing a hint.
 const slowStop = time.Minute
 
 // Switch starts or stops individual services and applies the environment's power change, subject to --dry-run and --wait. It reports
@@ -25,9 +26,9 @@ func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.C
 		return false, err
 	}
 	reached := func(c *trace.Chain) bool { return c.Reached(to) && holds(c, switches.Reached) }
-	failed := trace.StartFailed(to, e, patch)
+	failed := trace.StartFailed(to)
 	if len(switches) > 0 && patch == (power.Patch{}) { // Only services change, so ignore the failures of other services.
-		reached = func(c *trace.Chain) bool { return holds(c, switches.Reached) }
+		reached = func(c *trace.Chain) bool { return holds(c, switches.Reached) && !holds(c, settling.Is) }
 		failed = func(c *trace.Chain) bool { return holds(c, switches.Failed) }
 	}
 	return len(switches) > 0 || patch != power.Patch{}, w.Await(ctx, e, reached, failed)
@@ -42,7 +43,7 @@ func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []s
 		return false, err
 	}
 	slow := time.AfterFunc(slowStop, func() {
-		terminal.Say(w.Err, "Still waiting: run kubectl steading why to see the cause. Platforms older than v0.5.0 cannot stop individual services.")
+		terminal.Say(w.Err, "Still waiting: run kubectl steading why to see the cause.")
 	})
 	defer slow.Stop()
 	reached := func(c *trace.Chain) bool { return holds(c, switches.Reached) }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,6 +33,8 @@ type Writer struct {
 	Timeout time.Duration
 	// WaitTimeout, if not zero, replaces Timeout while waiting for a written change to take effect.
 	WaitTimeout time.Duration
+	// UntilListening ends a wait once the containers without a ready check listen, unless WaitTimeout is set.
+	UntilListening bool
 }
 
 // ChangeTimeout returns how long to wait for a change that has been written. Zero is no limit.
@@ -71,7 +74,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	if !w.Waits() {
 		return nil
 	}
-	last, err := traceprint.Await(ctx, w.Caller, e, w.ChangeTimeout(), w.Err, func(c *trace.Chain) bool { return succeeded(c) || failed(c) })
+	last, err := w.Follow(ctx, time.Now(), e, w.Err, func(c *trace.Chain) bool { return succeeded(c) || failed(c) })
 	if err != nil || succeeded(last) {
 		return err
 	}
@@ -82,6 +85,14 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 		s.Paragraph("The claim was not deleted. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
 	}
 	return errors.Join(s.Flush(), terminal.Exit(1))
+}
+
+// Follow watches a written change until done returns true, and prints its progress with the time since began.
+func (w *Writer) Follow(ctx context.Context, began time.Time, e *steading.Environment, progress io.Writer, done func(*trace.Chain) bool) (*trace.Chain, error) {
+	if w.UntilListening && w.WaitTimeout == 0 {
+		return traceprint.AwaitListening(ctx, began, w.Caller, e, w.ChangeTimeout(), progress, done)
+	}
+	return traceprint.AwaitSince(ctx, began, w.Caller, e, w.ChangeTimeout(), progress, done)
 }
 
 // Submit creates a claim that belongs to the caller, subject to --dry-run.

@@ -1,8 +1,7 @@
-// Package envfile detects env files that docker's parsers, and so the plugin's, read differently than their authors expect.
+// Package envfile parses env files as docker does, and detects the files that are read differently than their authors expect.
 package envfile
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -10,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/internal/client/display"
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // joinedLine matches a carriage return that is followed by a variable instead of a line feed.
@@ -27,23 +27,12 @@ func Warnings(files ...string) (all []string) {
 	return all
 }
 
-// CheckEncoding returns an error if one of the files is encoded in UTF-16. The parsers reject such a file with an error that quotes its raw
-// bytes. Like [Warnings], it skips unreadable files and pipes.
-func CheckEncoding(files ...string) error {
-	for _, name := range files {
-		if text := read(name); bytes.HasPrefix(text, []byte{0xff, 0xfe}) || bytes.HasPrefix(text, []byte{0xfe, 0xff}) {
-			return fmt.Errorf("%s is encoded in UTF-16, as Windows PowerShell writes files: save it as UTF-8, for example with Set-Content -Encoding utf8", name)
-		}
-	}
-	return nil
-}
-
 // read returns the content of a regular file, or nil.
 func read(name string) []byte {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return nil
 	}
-	text, _ := os.ReadFile(name) //nolint:gosec // The user's own file.
+	text, _ := textfile.Read(name)
 	return text
 }
 

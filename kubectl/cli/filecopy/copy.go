@@ -1,4 +1,4 @@
-// Package filecopy copies files and directories between the local machine and an environment, over SFTP.
+// Package filecopy copies files and directories between the local machine and an environment, over SFTP and a stream of small files.
 //
 // It preserves permissions, modification times and symlinks. Each file is written atomically. The other side is not trusted: nothing is
 // written outside the destination, or through a symlink below it.
@@ -40,31 +40,19 @@ type Job struct {
 // Run performs the copy. It skips the items that cannot be read, that the destination refuses, or whose names collide there, and lists
 // all of them in the returned error. It stops if a file's content cannot be transferred.
 func (j Job) Run(ctx context.Context) error {
-	p, err := j.plan(ctx)
+	p, err := j.newPlan(ctx)
 	if err != nil {
 		return err
 	}
-	c, began := &copying{Job: j, progress: startMeter(j.Progress, p.items), skipped: p.skipped, names: newNameGuard(j.To)}, time.Now()
-	err = c.all(ctx, p.items)
+	c, began := &copying{Job: j, plan: p, names: newNameGuard(j.To)}, time.Now()
+	c.progress = terminal.StartMeter(j.Progress, "Copying", p.files.Load(), p.bytes.Load())
+	err = c.all(ctx, p.sources)
 	c.progress.Stop()
 	if err == nil {
 		terminal.Sayf(j.Progress, "Copied %s, %s, in %.1fs", count(c.progress.Files.Load()), terminal.Bytes(c.progress.Bytes.Load()), time.Since(began).Seconds())
 	}
 	slices.SortFunc(c.skipped, func(a, b error) int { return cmp.Compare(a.Error(), b.Error()) })
 	return errors.Join(append(c.skipped, err)...)
-}
-
-func startMeter(to io.Writer, items []item) *terminal.Meter {
-	var files, bytes int64
-	for _, it := range items {
-		if !it.info.IsDir() {
-			files++
-		}
-		if it.info.Mode().IsRegular() {
-			bytes += it.info.Size()
-		}
-	}
-	return terminal.StartMeter(to, "Copying", files, bytes)
 }
 
 func count(files int64) string {
@@ -76,11 +64,9 @@ func count(files int64) string {
 
 type copying struct {
 	Job
+	*plan
 	progress *terminal.Meter
 	names    *nameGuard
-
-	mu      sync.Mutex
-	skipped []error
 }
 
 // all copies the items. It creates all directories first, and then renames each file and symlink into place. A rename neither replaces a
@@ -90,47 +76,72 @@ func (c *copying) all(ctx context.Context, items []item) error {
 	if err != nil {
 		return err
 	}
-	group, running := errgroup.WithContext(ctx)
-	group.SetLimit(maxConcurrentFiles)
-	for _, similar := range c.names.group(files) {
-		if running.Err() == nil {
-			group.Go(func() error { return c.entries(running, similar) })
+	groups, err := c.stream(ctx, c.names.group(files))
+	if err == nil {
+		err = eachConcurrently(ctx, groups, c.entries)
+	}
+	for _, level := range slices.Backward(made) { // A directory's permissions may deny access to its subdirectories.
+		if err != nil {
+			break
 		}
+		err = eachConcurrently(ctx, level, func(_ context.Context, it item) error {
+			if err := c.setAttributes(it.to, it); err != nil {
+				return fmt.Errorf("cannot write %s: %w", it.to, sftperror.Cause(err))
+			}
+			return nil
+		})
 	}
-	if err := group.Wait(); err != nil || ctx.Err() != nil {
-		return cmp.Or(ctx.Err(), err)
-	}
-	for _, it := range slices.Backward(made) {
-		if err := c.setAttributes(it.to, it); err != nil {
-			return fmt.Errorf("cannot write %s: %w", it.to, sftperror.Cause(err))
-		}
-	}
-	return nil
+	return err
 }
 
-// folders creates the directories among the items. It returns the new directories, and the files and links whose directory exists.
-func (c *copying) folders(ctx context.Context, items []item) (made, files []item, _ error) {
-	// refused is the depth of the directory whose contents are being skipped, or -1. Each directory is directly followed by its contents.
-	refused := -1
-	for _, it := range items {
-		if refused >= 0 && it.depth > refused {
-			continue
+// eachConcurrently calls do for all values, and stops at the first error.
+func eachConcurrently[T any](ctx context.Context, values []T, do func(context.Context, T) error) error {
+	group, running := errgroup.WithContext(ctx)
+	group.SetLimit(maxConcurrentFiles)
+	for _, value := range values {
+		if running.Err() == nil {
+			group.Go(func() error { return do(running, value) })
 		}
-		refused = -1
-		switch {
-		case ctx.Err() != nil:
-			return nil, nil, ctx.Err()
-		case !it.info.IsDir():
-			files = append(files, it)
-		case !it.inPlace:
-			isNew, err := c.folder(it)
-			if isNew {
-				made = append(made, it)
-			} else if err != nil {
-				refused = it.depth
+	}
+	err := group.Wait()
+	return cmp.Or(ctx.Err(), err)
+}
+
+// folders creates the directories among the items, one level after the other. It returns the new directories of each level, and the files
+// and links whose directory exists.
+func (c *copying) folders(ctx context.Context, level []item) (made [][]item, files []item, _ error) {
+	for len(level) > 0 {
+		var dirs, created []item
+		for _, it := range level {
+			if it.info.IsDir() {
+				dirs = append(dirs, it)
+			} else {
+				files = append(files, it)
 			}
-			if err := c.skipRefused(err); err != nil {
-				return nil, nil, err
+		}
+		refused := map[*[]item]bool{}
+		err := eachConcurrently(ctx, c.names.group(dirs), func(_ context.Context, similar []item) error {
+			for _, it := range similar {
+				isNew, err := c.folder(it)
+				c.mu.Lock()
+				refused[it.contents] = err != nil
+				if isNew {
+					created = append(created, it)
+				}
+				c.mu.Unlock()
+				if err := c.skipRefused(err); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, nil, err
+		}
+		made, level = append(made, created), nil
+		for _, it := range dirs {
+			if !refused[it.contents] {
+				level = append(level, *it.contents...)
 			}
 		}
 	}
@@ -138,6 +149,9 @@ func (c *copying) folders(ctx context.Context, items []item) (made, files []item
 }
 
 func (c *copying) folder(it item) (isNew bool, _ error) {
+	if it.inPlace {
+		return false, nil
+	}
 	err := c.To.Mkdir(it.to)
 	if err != nil {
 		there, missing := c.To.Lstat(it.to)
@@ -152,6 +166,9 @@ func (c *copying) folder(it item) (isNew bool, _ error) {
 		}
 	}
 	c.names.note(it)
+	if err == nil {
+		c.names.noteEmpty(it)
+	}
 	return err == nil, nil
 }
 
@@ -228,12 +245,6 @@ func (c *copying) skipRefused(err error) error {
 	}
 	c.skip(err)
 	return nil
-}
-
-func (c *copying) skip(err error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.skipped = append(c.skipped, err)
 }
 
 func (c *copying) place(it item, write func(name string) error) error {

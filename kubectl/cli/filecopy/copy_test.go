@@ -15,9 +15,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"github.com/pkg/sftp"
+
+	"github.com/steading-dev/steading/agent/filestream"
 )
 
 func must(t *testing.T, err error) {
@@ -34,10 +38,56 @@ func serve(t *testing.T) Remote {
 	server, err := sftp.NewServer(far)
 	must(t, err)
 	go server.Serve() //nolint:errcheck // Serve returns when the pipe is closed.
-	client, err := sftp.NewClientPipe(near, near)
+	client, err := sftp.NewClientPipe(near, countingConn{near, &sftpWrites})
 	must(t, err)
 	t.Cleanup(func() { _ = near.Close() })
-	return Remote{client}
+	return Remote{Client: client, OpenStream: func(subsystem string) (filestream.Stream, error) {
+		ends, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
+		if err != nil {
+			return nil, err
+		}
+		go func() {
+			far := os.NewFile(uintptr(ends[1]), "server")
+			_ = errors.Join(filestream.Servers[subsystem](far), far.Close())
+		}()
+		return socket{os.NewFile(uintptr(ends[0]), "client")}, nil
+	}}
+}
+
+type socket struct{ *os.File }
+
+func (s socket) CloseWrite() error { return syscall.Shutdown(int(s.Fd()), syscall.SHUT_WR) }
+
+// A countingConn counts the writes to a connection.
+type countingConn struct {
+	net.Conn
+	writes *atomic.Int64
+}
+
+func (c countingConn) Write(p []byte) (int, error) {
+	c.writes.Add(1)
+	return c.Conn.Write(p)
+}
+
+// sftpWrites counts the writes of all SFTP clients.
+var sftpWrites atomic.Int64
+
+func TestSmallFilesNeedNoRequestOfTheirOwn(t *testing.T) {
+	t.Chdir(t.TempDir())
+	sh(t, "mkdir -p src/sub; for i in $(seq 200); do echo $i >src/sub/$i; done; touch -d 2020-02-02 src/sub/1; chmod 751 src/sub/1")
+	onlySFTP := Remote{Client: serve(t).Client, OpenStream: func(string) (filestream.Stream, error) { return nil, errors.ErrUnsupported }}
+	for name, sides := range map[string][2]Side{"up": {Local{}, serve(t)}, "down": {serve(t), Local{}}, "sftp": {Local{}, onlySFTP}} {
+		for range 2 { // The second copy replaces the files.
+			sftpWrites.Store(0)
+			must(t, Job{From: sides[0], To: sides[1], Sources: []string{"src/."}, Destination: name, Progress: io.Discard}.Run(t.Context()))
+			if got := sh(t, "diff -r src "+name+"; cd "+name+"/sub; stat -c %a 1; date -r 1 +%F"); got != "751 2020-02-02" {
+				t.Errorf("%s: the file has %s", name, got)
+			}
+			if writes := sftpWrites.Load(); (writes > 200) != (name == "sftp") {
+				t.Errorf("%s: the SFTP client wrote %d times", name, writes)
+			}
+		}
+	}
 }
 
 func sh(t *testing.T, script string) string {
@@ -71,6 +121,9 @@ func TestCopiesInBothDirections(t *testing.T) {
 		"a link below is replaced": {
 			before: "echo mine >outside; ln -sf ../outside there/big", args: "src/. there",
 			check: "cmp src/big there/big; cat outside", want: "mine",
+		},
+		"a folder below stays": {
+			before: "mkdir there/none", args: "src/. there", err: "src/none is not copied", check: "cmp 'src/sub/a b' 'there/sub/a b'",
 		},
 		"a link below is no folder": {
 			before: "mkdir outside; ln -s ../outside there/sub", args: "src/. there", err: "is a file or a link", check: "ls -A outside",

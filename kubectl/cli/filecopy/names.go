@@ -60,6 +60,23 @@ func (g *nameGuard) note(it item) {
 	}
 }
 
+// noteEmpty records that a directory is new, so that it need not be listed.
+func (g *nameGuard) noteEmpty(dir item) {
+	key, _ := g.keyOf(item{to: g.to.Join(dir.to, "entry")})
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.listings[key.dir] = map[string][]string{}
+}
+
+// isSafe reports whether an item cannot collide with another entry on any disk, so that it needs no check.
+func (g *nameGuard) isSafe(it item) bool {
+	key, base := g.keyOf(it)
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	stored, err := g.similarNames(key, false)
+	return err == nil && len(g.written[key]) == 0 && (len(stored) == 0 || slices.Equal(stored, []string{base}))
+}
+
 // check returns an error if an item collides with an entry of the destination.
 func (g *nameGuard) check(it item) error {
 	if _, err := g.to.Lstat(it.to); err != nil {

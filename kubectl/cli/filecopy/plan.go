@@ -8,6 +8,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"github.com/steading-dev/steading/internal/client/sftperror"
 )
@@ -22,11 +24,16 @@ type item struct {
 	named bool
 	// depth is the number of copied directories above the item.
 	depth int
+	// contents holds the items in a directory.
+	contents *[]item
 }
 
-// A plan lists the items to copy, with each directory before its contents.
+// A plan holds the items to copy.
 type plan struct {
-	items []item
+	sources      []item
+	files, bytes atomic.Int64
+
+	mu sync.Mutex
 	// skipped contains an error for each item that cannot be copied.
 	skipped []error
 }
@@ -38,7 +45,7 @@ func (e invalidNameError) Error() string {
 	return fmt.Sprintf("%q is not copied: the file name is not valid at the destination", string(e))
 }
 
-func (j Job) plan(ctx context.Context) (*plan, error) {
+func (j Job) newPlan(ctx context.Context) (*plan, error) {
 	there, err := j.To.Stat(j.Destination)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("cannot use %s: %w", j.Destination, sftperror.Cause(err))
@@ -49,20 +56,18 @@ func (j Job) plan(ctx context.Context) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	var sources []item
 	for _, source := range j.Sources {
-		top, err := j.top(source, intoFolder)
-		if errors.As(err, new(invalidNameError)) {
-			p.skipped = append(p.skipped, err)
-			continue
-		}
-		if err == nil {
-			err = j.walk(ctx, p, top)
-		}
-		if err != nil {
+		switch top, err := j.top(source, intoFolder); {
+		case errors.As(err, new(invalidNameError)):
+			p.skip(err)
+		case err != nil:
 			return nil, err
+		default:
+			sources = append(sources, top)
 		}
 	}
-	return p, nil
+	return p, j.walk(ctx, p, sources)
 }
 
 func (j Job) expandedSources() (all []string, _ error) {
@@ -113,29 +118,66 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	return top, nil
 }
 
-func (j Job) walk(ctx context.Context, p *plan, it item) error {
-	if err := ctx.Err(); err != nil {
-		return err
+// walk adds the sources and all their contents to the plan. It lists the directories of one level concurrently.
+func (j Job) walk(ctx context.Context, p *plan, sources []item) error {
+	p.sources = p.add(sources)
+	for level := p.sources; len(level) > 0; {
+		dirs := slices.DeleteFunc(slices.Clone(level), func(it item) bool { return !it.info.IsDir() })
+		err := eachConcurrently(ctx, dirs, func(_ context.Context, dir item) error {
+			*dir.contents = p.add(j.list(p, dir))
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		level = nil
+		for _, dir := range dirs {
+			level = append(level, *dir.contents...)
+		}
 	}
-	if kind := it.info.Mode().Type(); kind != 0 && kind != fs.ModeDir && kind != fs.ModeSymlink {
-		p.skipped = append(p.skipped, fmt.Errorf("%s is not copied: it is a socket, a pipe or a device", it.from))
-		return nil
-	}
-	if p.items = append(p.items, it); !it.info.IsDir() {
-		return nil
-	}
-	entries, err := j.From.ReadDir(it.from)
+	return nil
+}
+
+// list returns the items in a directory.
+func (j Job) list(p *plan, dir item) (items []item) {
+	entries, err := j.From.ReadDir(dir.from)
 	if err != nil {
-		p.skipped = append(p.skipped, fmt.Errorf("cannot list %s: %w", it.from, sftperror.Cause(err)))
+		p.skip(fmt.Errorf("cannot list %s: %w", dir.from, sftperror.Cause(err)))
 	}
 	// Sort the entries, so that each copy stores the same one of two colliding names.
 	slices.SortFunc(entries, func(a, b fs.FileInfo) int { return strings.Compare(a.Name(), b.Name()) })
 	for _, e := range entries {
-		if !j.To.isValidName(e.Name()) {
-			p.skipped = append(p.skipped, invalidNameError(it.from+"/"+e.Name()))
-		} else if err := j.walk(ctx, p, item{from: j.From.Join(it.from, e.Name()), to: j.To.Join(it.to, e.Name()), info: e, depth: it.depth + 1}); err != nil {
-			return err
+		if j.To.isValidName(e.Name()) {
+			items = append(items, item{from: j.From.Join(dir.from, e.Name()), to: j.To.Join(dir.to, e.Name()), info: e, depth: dir.depth + 1})
+		} else {
+			p.skip(invalidNameError(dir.from + "/" + e.Name()))
 		}
 	}
-	return nil
+	return items
+}
+
+// add counts the items that can be copied, and returns them.
+func (p *plan) add(items []item) (added []item) {
+	for _, it := range items {
+		switch it.info.Mode().Type() {
+		case fs.ModeDir:
+			it.contents = new([]item)
+		case fs.ModeSymlink:
+			p.files.Add(1)
+		case 0:
+			p.files.Add(1)
+			p.bytes.Add(it.info.Size())
+		default:
+			p.skip(fmt.Errorf("%s is not copied: it is a socket, a pipe or a device", it.from))
+			continue
+		}
+		added = append(added, it)
+	}
+	return added
+}
+
+func (p *plan) skip(err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.skipped = append(p.skipped, err)
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/pkg/sftp"
 
+	"github.com/steading-dev/steading/agent/filestream"
 	"github.com/steading-dev/steading/kubectl/cli/filename"
 )
 
@@ -43,7 +44,11 @@ type Side interface {
 }
 
 // Remote is the file system of an environment.
-type Remote struct{ *sftp.Client }
+type Remote struct {
+	*sftp.Client
+	// OpenStream connects to a subsystem of [filestream]. If it is nil or fails, each file is copied over SFTP.
+	OpenStream func(subsystem string) (filestream.Stream, error)
+}
 
 func (Remote) split(name string) (dir, base string) { return path.Split(name) }
 

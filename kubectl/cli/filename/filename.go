@@ -22,6 +22,17 @@ func Fold(name string) string {
 	return norm.NFD.String(cases.Fold().String(strings.TrimRight(visible, ". ")))
 }
 
+// FoldPath applies [Fold] to each element of a path with forward slashes.
+func FoldPath(name string) string {
+	elements := strings.Split(name, "/")
+	for i, element := range elements {
+		if element != "." && element != ".." {
+			elements[i] = Fold(element)
+		}
+	}
+	return strings.Join(elements, "/")
+}
+
 // invalidOnWindows matches what the Windows API rejects, removes or interprets on every disk. A colon selects a stream of another file.
 var invalidOnWindows = regexp.MustCompile(`(?i)[<>:"\\|?*\x00-\x1f]|[. ]$|^(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[1-9¹²³])$`)
 

@@ -26,7 +26,7 @@ func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 	f.StringSliceVar(&s.Ports, "port", nil, "Port that the runtime listens on, as `[NAME=]NUMBER`; the name defaults to \"web\" (repeatable)")
 	f.StringVar(&s.Ready, "ready", "", "Readiness `CHECK`: a port (8080), an HTTP path (/healthz, 8080/healthz) or a command (pg_isready -q)")
 	f.StringArrayVarP(&s.Variables, "env", "e", nil, "Environment variable, as `NAME=VALUE` (repeatable)")
-	f.StringArrayVar(&s.VariableFiles, "env-file", nil, "`FILE` of environment variables that are not secret, with one NAME=VALUE per line (repeatable)")
+	f.StringArrayVar(&s.VariableFiles, "env-file", nil, "`FILE` with one NAME=VALUE per line, which create stores in a Secret (repeatable)")
 	f.StringSliceVar(&s.Sources, "env-from", nil, "Environment variables from `secret/NAME` or configmap/NAME (repeatable)")
 	f.StringVar(&s.HomePath, "home-path", "", "Mount path of the persistent home volume")
 	f.StringVar(&s.WorkingDir, "workdir", "", "Working `DIRECTORY` of the command and of shells")

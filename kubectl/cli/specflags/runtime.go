@@ -76,11 +76,7 @@ func (s *Settings) applyReady(r *steading.Runtime) error {
 var sourceKinds = map[string]string{"secret": "Secret", "configmap": "ConfigMap", "cm": "ConfigMap"}
 
 func (s *Settings) applyVariables(r *steading.Runtime) error {
-	fromFiles, err := readVariables(s.VariableFiles)
-	if err != nil {
-		return err
-	}
-	for _, text := range append(fromFiles, s.Variables...) {
+	for _, text := range s.Variables {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok || name == "" {
 			return fmt.Errorf("--env %q is not a variable: write NAME=VALUE", text)

@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -56,13 +57,16 @@ func (s *Settings) Apply(e *steading.Environment) error {
 	spec := &e.Spec
 	spec.Version = cmp.Or(s.Version, spec.Version)
 	spec.Class = cmp.Or(s.Class, spec.Class)
-	spec.Expose.Access = cmp.Or(steading.Access(s.Access), spec.Expose.Access)
 	spec.Expose.Wake = cmp.Or(s.Wake, spec.Expose.Wake)
 	spec.StopAfterIdle = cmp.Or(steading.Period(s.StopAfterIdle), spec.StopAfterIdle)
 	spec.ExpireAfter = cmp.Or(steading.Period(s.ExpireAfter), spec.ExpireAfter)
 	spec.Docker.Enabled = spec.Docker.Enabled || s.Docker
 	if s.Context != "" {
 		spec.ContextRef = &steading.ContextReference{Name: s.Context}
+	}
+	if s.Access != "" {
+		spec.Expose.Access = steading.Access(s.Access)
+		delete(e.Annotations, names.AnnotationDefaultAccess)
 	}
 	if s.Unexposed {
 		spec.Expose.Enabled = new(false)

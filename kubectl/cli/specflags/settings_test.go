@@ -46,20 +46,6 @@ func FuzzHours(f *testing.F) {
 	})
 }
 
-func FuzzVariables(f *testing.F) {
-	wants := map[string]string{
-		"\uFEFFA=1\r\n #B=2\nC=a#b=\n": "[A=1 C=a#b=]", "A=1\nexport B=2": "line 2", "TOKEN": "line 1", "A=\xff": "line 1", "=1": "line 1",
-	}
-	for text := range wants {
-		f.Add(text)
-	}
-	f.Fuzz(func(t *testing.T, text string) {
-		if got := fmt.Sprint(parseVariables(text)); !strings.Contains(got, wants[text]) {
-			t.Errorf("%q: got %s, want %s", text, got, wants[text])
-		}
-	})
-}
-
 func FuzzSettingsGiveAManifestThatReadsBack(f *testing.F) {
 	f.Add("api=80", "A=\u009b\n---\n", "cm/a", "1.5Gi")
 	f.Add("=", "=", "/", "1e999999999")

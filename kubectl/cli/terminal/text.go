@@ -3,6 +3,7 @@ package terminal
 import (
 	"io"
 
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/internal/client/display"
 )
 
@@ -16,4 +17,4 @@ func Say(w io.Writer, line string) { display.Say(w, line) }
 func Sayf(w io.Writer, format string, args ...any) { display.Sayf(w, format, args...) }
 
 // Bytes formats an amount in the units of Kubernetes, such as 1.5Mi.
-func Bytes(n int64) string { return display.Bytes(n) }
+func Bytes(n int64) string { return bytesize.Format(n) }

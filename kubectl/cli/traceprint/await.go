@@ -24,6 +24,20 @@ func Await(
 func AwaitSince(
 	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*trace.Chain) bool,
 ) (*trace.Chain, error) {
+	return await(ctx, began, c, claim, timeout, steps, func(now *trace.Chain) *trace.Chain { return now }, done)
+}
+
+// AwaitListening is like [AwaitSince], but treats an environment as ready once its containers listen. See [trace.Chain.Anticipate].
+func AwaitListening(
+	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*trace.Chain) bool,
+) (*trace.Chain, error) {
+	return await(ctx, began, c, claim, timeout, steps, (*trace.Chain).Anticipate, done)
+}
+
+func await(
+	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer,
+	view func(*trace.Chain) *trace.Chain, done func(*trace.Chain) bool,
+) (*trace.Chain, error) {
 	ctx, cancel := client.WithTimeout(ctx, timeout)
 	defer cancel()
 	var (
@@ -31,6 +45,7 @@ func AwaitSince(
 		lines progressLines
 	)
 	err := trace.Until(ctx, c, client.RefOf(claim), func(now *trace.Chain) bool {
+		now = view(now)
 		line := lines.next(now)
 		if line != "" {
 			s := terminal.NewScreen(steps)

@@ -55,7 +55,8 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 	note, shown := c.Message, []string{c.Message}
 	if cause := c.Cause; cause != nil {
 		shown = append(shown, cause.Message)
-		if note = strings.TrimPrefix(note, cause.Message+"; "); strings.Contains(cause.Message, note) {
+		note = strings.TrimPrefix(note, cause.Message+"; ")
+		if strings.Contains(cause.Message, note) {
 			note = ""
 		}
 		label := "Cause"
@@ -64,7 +65,10 @@ func addCause(s *terminal.Screen, c *trace.Chain) {
 		} else if c.State == trace.Good {
 			label = "Warning"
 		}
-		table.Add(label, cause.Message)
+		table.Add(label, cause.Headline())
+		if details := cause.Details(); details != "" {
+			table.Add("Details", details)
+		}
 		if cause.Advice != "" && !c.NamesRemedy() {
 			table.Add("To do", cause.Advice)
 		}
@@ -147,7 +151,7 @@ func addQuota(s *terminal.Screen, uses []trace.Use) {
 	label := "Reserved"
 	for _, u := range uses {
 		full := u.Percent() * barWidth / 100
-		table.Add(label, u.Name, strings.Repeat("█", full)+strings.Repeat("░", barWidth-full), u.String(), trace.Short(u.Free())+" free")
+		table.Add(label, u.Name, strings.Repeat("█", full)+strings.Repeat("░", barWidth-full), u.String(), trace.Short(u.Free())+" unreserved")
 		label = ""
 	}
 	s.Block(terminal.Cut, table)

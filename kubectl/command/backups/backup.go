@@ -63,9 +63,6 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	if warning := restartWarning(e, o.files); warning != "" {
-		terminal.Say(stderr, warning)
-	}
 	ref, err := o.caller.StartBackup(ctx, e, o.name, spec)
 	if err != nil {
 		return err

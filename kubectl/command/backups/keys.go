@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"filippo.io/age"
@@ -21,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/kubectl/cli/cmdline"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
@@ -109,7 +111,8 @@ func passphrase(streams terminal.Streams, file string, prompts ...string) (secre
 	if file != "" {
 		text, err := readKeyFile(streams, file)
 		line, _, _ := strings.Cut(string(text), "\n")
-		if secret = strings.TrimSuffix(line, "\r"); err == nil && secret == "" {
+		secret = strings.TrimSuffix(line, "\r")
+		if err == nil && secret == "" {
 			err = fmt.Errorf("the first line of %s has no passphrase", file)
 		}
 		return secret, err
@@ -160,6 +163,9 @@ func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error
 	switch unlisted := b.Export != "" && b.AsOf.IsZero(); {
 	case k.identityFile != "" && (b.NeedsKey || unlisted):
 		text, err := readKeyFile(streams, k.identityFile)
+		if err == nil {
+			text, err = textfile.Decode(text)
+		}
 		if _, invalid := age.ParseIdentities(bytes.NewReader(text)); err == nil && invalid != nil {
 			err = fmt.Errorf("%s has no age private key in the format that age-keygen writes", k.identityFile)
 		}
@@ -177,6 +183,9 @@ func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error
 	return unlock(b.Status.Encryption.LockedIdentity, secret)
 }
 
+// keyPrefix begins the name of a [TemporaryKey], after the prefix of a member.
+const keyPrefix = "backup-key-"
+
 // A TemporaryKey is a private key that is stored in a Secret for the duration of one operation.
 type TemporaryKey struct {
 	// Secret contains the key. It is nil if the backup needs no key.
@@ -192,9 +201,41 @@ func (k *Key) Upload(ctx context.Context, streams terminal.Streams, c *client.Cl
 	if err != nil || identity == nil {
 		return TemporaryKey{}, err
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
+	return upload(ctx, streams, c, namespace, identity)
+}
+
+// UploadVerified is like [Key.Upload], and first checks that the key belongs to one of the backup's recipients.
+func (k *Key) UploadVerified(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b client.Backup) (TemporaryKey, error) {
+	if !b.NeedsKey {
+		return TemporaryKey{}, nil
+	}
+	identity, err := k.identity(streams, b)
+	if err != nil {
+		return TemporaryKey{}, err
+	}
+	if all := b.Status.Encryption.Recipients; !slices.ContainsFunc(all, func(recipient string) bool { return decrypts(identity, recipient) }) {
+		return TemporaryKey{}, fmt.Errorf("the key cannot decrypt the backup: pass --identity with the private key of %s", strings.Join(all, " or "))
+	}
+	return upload(ctx, streams, c, namespace, identity)
+}
+
+// decrypts reports whether a file of private keys decrypts a message to the recipient.
+func decrypts(identities []byte, recipient string) bool {
+	keys, _ := age.ParseIdentities(bytes.NewReader(identities)) // Without keys or recipients, the calls below fail.
+	recipients, _ := age.ParseRecipients(strings.NewReader(recipient))
+	var message bytes.Buffer
+	w, err := age.Encrypt(&message, recipients...)
+	if err != nil || w.Close() != nil {
+		return false
+	}
+	_, err = age.Decrypt(&message, keys...)
+	return err == nil
+}
+
+func upload(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, identity []byte) (TemporaryKey, error) {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: keyPrefix}, Data: map[string][]byte{names.IdentityKey: identity}}
 	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
-	err = c.AsMember(ctx, namespace, func(who *steading.Requester) error {
+	err := c.AsMember(ctx, namespace, func(who *steading.Requester) error {
 		if who != nil { // Generate the name here: the API server would truncate a long generateName.
 			secret.Name = names.PersonalPrefix(who.User) + secret.GenerateName + rand.String(5)
 		}
@@ -205,6 +246,15 @@ func (k *Key) Upload(ctx context.Context, streams terminal.Streams, c *client.Cl
 	}
 	ref.Name = secret.Name
 	return TemporaryKey{Secret: &steading.LocalSecretReference{Name: secret.Name}, caller: c, ref: ref, notes: streams.Err}, nil
+}
+
+// UploadedKey returns the key that an earlier command has uploaded into a Secret. It returns the zero value for any other Secret, and for nil.
+func UploadedKey(streams terminal.Streams, c *client.Client, namespace string, secret *steading.LocalSecretReference) TemporaryKey {
+	if secret == nil || !strings.HasPrefix(secret.Name[strings.LastIndex(secret.Name, ".")+1:], keyPrefix) {
+		return TemporaryKey{}
+	}
+	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace, Name: secret.Name}
+	return TemporaryKey{Secret: secret, caller: c, ref: ref, notes: streams.Err}
 }
 
 // Delete deletes the Secret.

@@ -21,7 +21,7 @@ import (
 func purgeCommand(c *client.Client) *cobra.Command {
 	return project.InFolder(c, &cobra.Command{
 		Use:   "purge [[TENANT/]NAME] COMPONENT|VOLUME...",
-		Short: "Delete persistent volumes that were kept after you removed their component or spec.volumes entry",
+		Short: "Delete persistent volumes that were kept after a change removed them from the environment",
 		Example: `  # Delete all volumes of the removed component db; status lists the kept volumes
   kubectl steading purge web db`,
 		Args: func(cmd *cobra.Command, args []string) error {

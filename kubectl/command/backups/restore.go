@@ -15,6 +15,7 @@ import (
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/kubectl/cli/cmdline"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -73,7 +74,7 @@ services that depend on the data run again. If a hook fails, the environment sta
 	}))
 	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Overwrite existing files at the path, without a safety copy")
 	cmd.Flags().BoolVar(&o.all, "all", false, "Treat NAME as a tenant, and restore all of its environments one at a time")
-	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait at each step; the restore continues after a timeout (default: no limit)")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait; the restore continues after a timeout (default: no limit)")
 	o.consent.Flags(cmd)
 	o.key.Flags(cmd)
 	return cmd
@@ -134,7 +135,10 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	return o.report(cmd, e, *status)
+	if err := o.report(cmd, e, *status); err != nil || o.dataFrom == "" || !datagaps.Has(status.Progress) {
+		return err
+	}
+	return datagaps.Failure(e, &from, status.Message)
 }
 
 // choose returns the backup to restore. Its Export is empty if the platform chooses the backup.
@@ -153,6 +157,9 @@ func (o *restore) choose(cmd *cobra.Command, e *steading.Environment) (client.Ba
 		seed := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: name.Name}}
 		return o.caller.ChooseBackup(cmd.Context(), seed, o.from, io.Discard)
 	}
+	if err := o.caller.AwaitSeedBackups(cmd.Context(), e.Namespace, name.Name, cmd.ErrOrStderr()); err != nil {
+		return client.Backup{}, fmt.Errorf("cannot refresh %s: %w", e.Name, err)
+	}
 	b, err := o.caller.ChooseSeedBackup(cmd.Context(), e.Namespace, name.Name)
 	if err != nil {
 		return client.Backup{}, fmt.Errorf("cannot refresh %s: %w", e.Name, err)
@@ -168,12 +175,12 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 	spec := backupv1.TenantRestoreSpec{Selection: o.Selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Service: o.service, Overwrite: o.overwrite}
 	spec.Refresh = o.dataFrom != ""
 	lines := client.NewSteps(cmd.ErrOrStderr())
+	ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout) // The wait after the restore gets only the remaining time.
+	defer cancel()
 	r, err := o.caller.Restore(cmd.Context(), e.Namespace, e.Name, spec, client.RestoreOptions{Timeout: o.timeout, Progress: cmd.ErrOrStderr()})
 	if r == nil {
 		return nil, err
 	}
-	ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
-	defer cancel()
 	holder, done := steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is restored"
 	touched := func(s backupv1.StoreProgress) bool { return s.State != backupv1.StoreWaiting }
 	switch {

@@ -5,11 +5,13 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
@@ -68,6 +70,30 @@ func TestDataFromRequestsARefresh(t *testing.T) {
 		}
 		if got := (request{r.Spec.Refresh, r.Spec.From.Environment, r.Spec.From.Export, r.Spec.Service}); got != tc.want {
 			t.Errorf("%q: got %+v, want %+v", flags, got, tc.want)
+		}
+	}
+}
+
+func TestARefreshFailsOnlyForMissingData(t *testing.T) {
+	for reason, want := range map[string]int{datagaps.KeptOnHome: 1, datagaps.NotNeeded: 0, datagaps.NoVolume: 0} {
+		const dev = `{"metadata": {"name": "dev", "namespace": "tenant-acme", "uid": "1"}, "spec": {"type": "runtime"}}`
+		restore := `{"metadata": {"name": "refresh"}, "status": {"phase": "Complete", "message": "restored; db is not restored", "safetyExport": "safety",
+			"notIncluded": [{"name": "db", "reason": "` + reason + `"}]}}`
+		objects := map[string]string{
+			"dev": dev, "environments": `{"items": [` + dev + `]}`, "tenantrestores": restore, "refresh": restore,
+			"tenantexports": `{"items": [{"metadata": {"name": "nightly"}, "status": {"environments": [{"name": "main", "phase": "Complete"}]}}]}`,
+		}
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if object := objects[path.Base(r.URL.Path)]; object != "" {
+				_, _ = io.WriteString(w, object)
+			} else {
+				w.WriteHeader(http.StatusNotFound)
+			}
+		}))
+		t.Cleanup(server.Close)
+		out, code := plugintest.Execute(t.Context(), t, "restore acme/dev --data-from main --server "+server.URL)
+		if code != want || !strings.Contains(out, "db is not restored") || !strings.Contains(out, "To undo this") {
+			t.Errorf("%s: exit code %d, want %d:\n%s", reason, code, want, out)
 		}
 	}
 }

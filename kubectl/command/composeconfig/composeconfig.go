@@ -66,7 +66,7 @@ func (o *Options) render(ctx context.Context) ([]byte, error) {
 		return o.List.render(p), nil
 	}
 	if !o.NoEnvFiles {
-		p, err = p.WithServicesEnvironmentResolved(true)
+		p, err = compose.WithEnvFilesResolved(p, false)
 		if err != nil {
 			return nil, err
 		}

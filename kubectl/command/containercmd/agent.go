@@ -13,20 +13,12 @@ import (
 	"k8s.io/client-go/util/exec"
 
 	agent "github.com/steading-dev/steading/agent/session"
-	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client/containerexec"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
-// errNoSession means that the agent in the container did not respond, so the command has not run. The agent may be too old to support
-// sessions.
+// errNoSession means that the agent in the container did not respond, so the command has not run.
 var errNoSession = errors.New("the agent did not start a session")
-
-// takesSettings reports whether a container has an agent of chart 0.4.0 or later, which can set a command's variables and working
-// directory.
-func (p pod) takesSettings(container string) bool {
-	return p.Annotations[names.AnnotationPreparation] != "" && p.remote().HasAgent(container)
-}
 
 // execByAgent runs a command in a session of the container's agent. If user is empty, the command runs as the container's user.
 func (p pod) execByAgent(ctx context.Context, container, user string, command []string, s remotecommand.StreamOptions) error {

@@ -14,6 +14,8 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
+	"github.com/steading-dev/steading/agent/filestream"
+	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/kubectl/cli/filecopy"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -127,7 +129,8 @@ func copyFiles(cmd *cobra.Command, o copyArgs, quiet bool, connect func(context.
 	if err != nil {
 		return fmt.Errorf("cannot access the files of %s: %w", o.environment, err)
 	}
-	job := filecopy.Job{From: filecopy.Remote{Client: remote}, To: filecopy.Local{System: runtime.GOOS}, Sources: o.sources, Destination: o.destination}
+	from := filecopy.Remote{Client: remote, OpenStream: func(subsystem string) (filestream.Stream, error) { return session.OpenSubsystem(client, subsystem) }}
+	job := filecopy.Job{From: from, To: filecopy.Local{System: runtime.GOOS}, Sources: o.sources, Destination: o.destination}
 	if o.upload {
 		job.From, job.To = job.To, job.From
 	}

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-var errNoSettings = errors.New("-u, -w and -e need the agent, in a service or runtime on a cluster with runtime chart 0.4.0 or later: " +
+var errNoSettings = errors.New("-u, -w and -e need the agent, in a service or runtime on a cluster: " +
 	"omit these flags, and put \"env\" or \"sh -c\" before the command")
 
 var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}

@@ -96,6 +96,7 @@ func (ch *choice) printLogs(cmd *cobra.Command, c *client.Client, s project.Subj
 			return err
 		}
 	}
+	o.Reconnect = true
 	return reader.Copy(ctx, s.Rest, o, out)
 }
 
@@ -112,6 +113,7 @@ func (n *namespace) followServices(ctx context.Context, named []string, o client
 	if len(named) == 0 {
 		present = client.ServiceNames(n.Env)
 	}
+	m.reconnection = &client.Reconnection{Target: &n.Target}
 	m.logs = newFollower(out, present)
 	m.logs.noPrefix = o.NoPrefix
 	m.logs.timestamps = o.Timestamps

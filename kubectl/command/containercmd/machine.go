@@ -3,7 +3,6 @@ package containercmd
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/url"
 	"strconv"
 
@@ -29,9 +28,6 @@ func (m machine) exec(ctx context.Context, query url.Values, s remotecommand.Str
 		return m.visit.Missing("running container")
 	}
 	if m.visit.user != "" || m.settings.WorkingDir != "" || len(m.settings.Env) > 0 {
-		if err := m.requireAttach(ctx, "exec with -u, -w or -e"); err != nil {
-			return err
-		}
 		query.Set("user", m.visit.user)
 		query.Set("workingDir", m.settings.WorkingDir)
 		query["env"] = m.settings.Env
@@ -44,9 +40,6 @@ func (m machine) attach(ctx context.Context, a attachment, keys []byte) error {
 	if e.Status.Power == steading.PowerStopped {
 		return m.visit.Missing("running container")
 	}
-	if err := m.requireAttach(ctx, "attach"); err != nil {
-		return err
-	}
 	hasTerminal := e.Spec.Runtime != nil && e.Spec.Runtime.Image != "" // Only a custom image gets a terminal with open input.
 	return a.run(ctx, mainProcess{
 		name: e.Name, stdin: hasTerminal, tty: hasTerminal, enableInput: "set spec.runtime.image",
@@ -54,16 +47,6 @@ func (m machine) attach(ctx context.Context, a attachment, keys []byte) error {
 			return m.Stream(ctx, "attach", query, s)
 		},
 	}, keys)
-}
-
-// requireAttach returns an error if the relay does not serve attach. Such a relay is older than v0.7.0, and would also silently ignore the
-// user, the directory and the variables of an exec.
-func (m machine) requireAttach(ctx context.Context, feature string) error {
-	served, err := m.Serves(ctx, "environments/attach")
-	if err == nil && !served {
-		return fmt.Errorf("on a machine, %s needs Steading v0.7.0 or later: ask the operator to upgrade the platform", feature)
-	}
-	return err
 }
 
 func (m machine) port(ctx context.Context, name, port string) (localport.Carrier, error) {

@@ -56,6 +56,8 @@ type Monitor struct {
 	reported map[string]bool
 	// lastAnswer is the time of the last successful listing of the pods, or zero if there was none.
 	lastAnswer time.Time
+	// reconnection, if set, replaces outageLimit.
+	reconnection *client.Reconnection
 	// tokenRejected is true if the last poll failed because the cluster rejected its token.
 	tokenRejected bool
 }
@@ -103,6 +105,9 @@ func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
 		return Observation{}, m.unlessTransient(ctx, err)
 	}
 	m.lastAnswer = time.Now()
+	if m.reconnection != nil {
+		m.reconnection.Connected()
+	}
 	if slices.ContainsFunc(all, func(c container) bool { return c.State.Running != nil && c.ContainerID == "" }) {
 		return Observation{}, client.ErrSimulated
 	}
@@ -141,10 +146,17 @@ func (m *Monitor) unlessTransient(ctx context.Context, err error) error {
 	rejectedAgain := m.tokenRejected && kerrors.IsUnauthorized(err)
 	m.tokenRejected = kerrors.IsUnauthorized(err)
 	denied := rejectedAgain || kerrors.IsForbidden(err) || errors.As(err, new(signinproto.RefusedError))
-	if ctx.Err() != nil || denied || time.Since(m.lastAnswer) > outageLimit {
+	if err == nil || ctx.Err() != nil || denied || !m.shouldRetry(ctx) {
 		return err
 	}
 	return nil
+}
+
+func (m *Monitor) shouldRetry(ctx context.Context) bool {
+	if m.reconnection != nil {
+		return m.reconnection.ShouldRetry(ctx)
+	}
+	return time.Since(m.lastAnswer) <= outageLimit
 }
 
 // isSettled reports whether every monitored service is stopped, or has exited and will not be restarted. It rereads the claim, unless a

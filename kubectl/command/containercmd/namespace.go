@@ -33,7 +33,7 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 	if !p.runs(n.containerOf(p)) {
 		return n.Missing("running container " + cmp.Or(n.Container, n.Service, n.containerOf(p)))
 	}
-	if n.needsAgent && !p.takesSettings(n.containerOf(p)) {
+	if n.needsAgent && !p.remote().HasAgent(n.containerOf(p)) {
 		return errNoSettings
 	}
 	if p.remote().HasAgent(n.containerOf(p)) {

@@ -120,7 +120,7 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 // waits for fails.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(client.ProviderTimeout, func() {
-		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 does not create the pod.", container, n.Name())
+		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s.", container, n.Name())
 	})
 	defer slow.Stop()
 	err := client.Await(ctx, timeout, func(ctx context.Context) (_ bool, err error) {
@@ -141,7 +141,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 			return true, nil
 		case v.Failing():
 			return false, StartError{fmt.Errorf("%s cannot start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())}
-		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // The pod is not waiting for a dependency.
+		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.WaitsInContainer(&p.Pod): // The pod is not waiting for a dependency.
 			return false, nil
 		default:
 			return false, n.checkDependencies(ctx, container)

@@ -170,8 +170,8 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 	if !hasNone {
 		container = n.containerOf(p)
 	}
-	if !hasNone && !p.takesSettings(container) {
-		return fmt.Errorf("environment %s has no agent that supports \"run\": use exec instead. Alternatively, if the environment has services, stop and start it once", v.Env.Name)
+	if !hasNone && !p.remote().HasAgent(container) {
+		return fmt.Errorf("environment %s has no agent that supports \"run\": use exec instead", v.Env.Name)
 	}
 	if err := o.takeSettings(ctx, n, spec); err != nil {
 		return err
@@ -193,7 +193,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 			return err
 		}
 	}
-	o.unsetVariables(ctx, n, p, spec)
+	o.unsetVariables(spec)
 	return execute(ctx, o.Streams, inPod{n, p}, o.commandLine(), true, o.tty)
 }
 

@@ -17,6 +17,8 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/util/exec"
 
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -112,7 +114,8 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 		return nil, s.Missing("running pod to sync files to")
 	}
 	p.session = s.Client.Session(ctx)
-	return p.execConn(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
+	command := append([]string{agent.PathInAgentImage, filesync.Command}, p.remote().SessionArguments()...)
+	return p.execConn(ctx, names.SyncContainer, command), nil
 }
 
 // execConn runs a command, and returns a connection to its input and output. If the command fails, the connection's error contains its

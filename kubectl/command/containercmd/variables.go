@@ -1,7 +1,6 @@
 package containercmd
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -9,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/dotenv"
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/steading-dev/steading/kubectl/cli/envfile"
@@ -21,9 +19,9 @@ import (
 func withVariablesOfFiles(variables, files []string) ([]string, error) {
 	for _, file := range files {
 		earlier := types.NewMapping(variables)
-		read, err := dotenv.ReadFile(file, earlier.Resolve)
+		read, err := envfile.Load(envfile.Parse, earlier.Resolve, file)
 		if err != nil {
-			return nil, fmt.Errorf("the command has not run, since --env-from-file %s cannot be read: %w", file, cmp.Or(envfile.CheckEncoding(file), err))
+			return nil, fmt.Errorf("the command has not run, since --env-from-file %s cannot be read: %w", file, err)
 		}
 		for _, name := range slices.Sorted(maps.Keys(read)) {
 			if _, defined := earlier[name]; !defined {

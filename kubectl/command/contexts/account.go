@@ -2,15 +2,16 @@ package contexts
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 )
@@ -35,7 +36,7 @@ type account struct {
 // findAccount returns the account that an earlier run has bound, or else a new account. A new account is in kube-system if the cluster
 // allows it, because usually only administrators can read that namespace's Secrets.
 func findAccount(ctx context.Context, cluster *client.Client, claim *steading.Context) (account, error) {
-	a := account{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "steading-context-" + client.TenantOf(claim) + "-" + claim.Name}}
+	a := account{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: names.ContextAccount(client.TenantOf(claim), claim.Name)}}
 	binding, err := client.Get[rbacv1.ClusterRoleBinding](ctx, cluster, bindings.Named("", a.Name))
 	switch {
 	case err == nil:
@@ -56,43 +57,60 @@ func findAccount(ctx context.Context, cluster *client.Client, claim *steading.Co
 	return a, nil
 }
 
-// ensureToken creates a cluster-admin ServiceAccount unless it exists, and returns its token. The token comes from a Secret and does not
-// expire, because the platform does not renew tokens.
-func ensureToken(ctx context.Context, cluster *client.Client, account metav1.ObjectMeta, timeout time.Duration) (token []byte, _ error) {
-	secretRef := secrets.Named(account.Namespace, account.Name)
-	secret := &corev1.Secret{ObjectMeta: account, Type: corev1.SecretTypeServiceAccountToken}
-	secret.Annotations = map[string]string{corev1.ServiceAccountNameKey: account.Name}
-	if account.Namespace == ownNamespace {
+// ensure creates the ServiceAccount and binds it to the role cluster-admin, unless these objects exist.
+func (a account) ensure(ctx context.Context, cluster *client.Client) error {
+	if a.Namespace == ownNamespace {
 		err := cluster.Create(ctx, namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ownNamespace}})
 		if err != nil && !kerrors.IsAlreadyExists(err) {
-			return nil, fmt.Errorf("cannot create the namespace %s on the cluster: %w", ownNamespace, err)
+			return fmt.Errorf("cannot create the namespace %s on the cluster: %w", ownNamespace, err)
 		}
 	}
 	for _, step := range []struct {
 		ref    client.Ref
 		object any
 	}{
-		{serviceAccounts.Named(account.Namespace, ""), &corev1.ServiceAccount{ObjectMeta: account}},
+		{serviceAccounts.Named(a.Namespace, ""), &corev1.ServiceAccount{ObjectMeta: a.ObjectMeta}},
 		{bindings, &rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: account.Name},
+			ObjectMeta: metav1.ObjectMeta{Name: a.Name},
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: account.Namespace, Name: account.Name}},
+			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: a.Namespace, Name: a.Name}},
 		}},
-		{secretRef, secret},
 	} {
 		if err := cluster.Create(ctx, step.ref, step.object); err != nil && !kerrors.IsAlreadyExists(err) {
-			return nil, fmt.Errorf("cannot create %s/%s on the cluster: %w", step.ref.Resource.Resource, account.Name, err)
+			return fmt.Errorf("cannot create %s/%s on the cluster: %w", step.ref.Resource.Resource, a.Name, err)
 		}
 	}
-	err := client.Poll(ctx, timeout, func() (bool, error) {
-		filled, err := client.Get[corev1.Secret](ctx, cluster, secretRef)
-		if err == nil {
-			token = filled.Data[corev1.ServiceAccountTokenKey]
-		}
-		return len(token) > 0, err
-	})
+	return nil
+}
+
+// remove deletes the account with its tokens, and [ownNamespace] if no other account is in it. It deletes the binding last, because
+// [findAccount] needs the binding after an interruption.
+func (a account) remove(ctx context.Context, cluster *client.Client) error {
+	tokens, err := a.tokens(ctx, cluster)
 	if err != nil {
-		return nil, fmt.Errorf("the cluster issued no token in the Secret %s/%s; check that its kube-controller-manager runs: %w", account.Namespace, account.Name, err)
+		return err
 	}
-	return token, nil
+	if err := deleteAll(ctx, cluster, append(tokens, serviceAccounts.Named(a.Namespace, a.Name))...); err != nil {
+		return err
+	}
+	if a.Namespace == ownNamespace {
+		others, err := client.List[metav1.PartialObjectMetadata](ctx, cluster, serviceAccounts.Named(ownNamespace, ""))
+		if err != nil {
+			return fmt.Errorf("cannot list the ServiceAccounts in %s: %w", ownNamespace, err)
+		}
+		if !slices.ContainsFunc(others, func(o metav1.PartialObjectMetadata) bool { return o.Name != "default" }) {
+			return deleteAll(ctx, cluster, namespaces.Named("", ownNamespace), bindings.Named("", a.Name))
+		}
+	}
+	return deleteAll(ctx, cluster, bindings.Named("", a.Name))
+}
+
+// deleteAll deletes objects of a tenant's cluster. It continues after an error.
+func deleteAll(ctx context.Context, cluster *client.Client, refs ...client.Ref) (all error) {
+	for _, ref := range refs {
+		if err := cluster.Delete(ctx, ref); err != nil {
+			all = errors.Join(all, fmt.Errorf("cannot delete %s/%s on the cluster: %w", ref.Resource.Resource, ref.Name, err))
+		}
+	}
+	return all
 }

@@ -1,4 +1,4 @@
-// Package contexts implements the context command, which registers a tenant's cluster.
+// Package contexts implements the context command, which registers and removes a tenant's cluster.
 package contexts
 
 import (
@@ -17,12 +17,12 @@ import (
 func Command(c *client.Client) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "context",
-		Short:   "Register a tenant's own cluster",
+		Short:   "Register or remove a tenant's own cluster",
 		Example: "  kubectl steading context add acme/lab --from-kubeconfig lab.yaml",
 		Args:    cobra.NoArgs,
-		RunE:    func(*cobra.Command, []string) error { return terminal.UsageError("name the subcommand add") },
+		RunE:    func(*cobra.Command, []string) error { return terminal.UsageError("name the subcommand add or remove") },
 	}
-	cmd.AddCommand(addCommand(c))
+	cmd.AddCommand(addCommand(c), removeCommand(c))
 	return cmd
 }
 
@@ -34,7 +34,7 @@ func addCommand(c *client.Client) *cobra.Command {
 		Short: "Register a cluster from its kubeconfig",
 		Long: `Create a cluster-admin ServiceAccount on the cluster, store its token in a Secret of the tenant, and create the Context.
 
-The kubeconfig's own credential is not stored. Repeat the command to change the Context; omitted flags keep their settings.`,
+The kubeconfig's own credential is not stored. Repeat the command to rotate the token, or to change the Context; omitted flags keep their settings.`,
 		Example: `  # Register a k3s server with URLs, and print the Context for git
   kubectl steading context add acme/server --from-kubeconfig k3s.yaml --server https://203.0.113.7:6443 --zone apps.example.com -o yaml`,
 		Args:              cmdline.OneName,
@@ -50,8 +50,7 @@ The kubeconfig's own credential is not stored. Repeat the command to change the 
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.Kubeconfig, "from-kubeconfig", "", "Kubeconfig `FILE` of an administrator of the cluster")
-	f.StringVar(&o.KubeconfigContext, "from-context", "", "`NAME` of the cluster's context in that file, or else in your own kubeconfig")
+	o.Cluster.addFlags(f)
 	f.StringVar(&o.Server, "server", "", "`URL` at which the platform reaches the cluster's API server (default: from the kubeconfig)")
 	f.Int32Var(&capacity, "max-environments", 0, "Maximum number of environments on the cluster (default 20)")
 	o.Addresses.AddFlags(cmd)
@@ -64,5 +63,27 @@ The kubeconfig's own credential is not stored. Repeat the command to change the 
 	o.AddDryRunFlags(cmd)
 	o.AddWaitFlag(cmd)
 	f.DurationVar(&o.Timeout, "timeout", 2*time.Minute, "How long to wait; 0 means no limit")
+	return cmd
+}
+
+func removeCommand(c *client.Client) *cobra.Command {
+	o := &Remove{Caller: c}
+	cmd := &cobra.Command{
+		Use:               "remove [TENANT/]NAME",
+		Short:             "Delete a Context without environments, and Steading's objects on its cluster",
+		Example:           "  kubectl steading context remove acme/lab --from-kubeconfig lab.yaml",
+		Args:              cmdline.OneName,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.Streams = cmdline.Streams(cmd)
+			o.Name = args[0]
+			return o.Run(cmd.Context())
+		},
+	}
+	f := cmd.Flags()
+	f.SortFlags = false
+	o.Cluster.addFlags(f)
+	f.BoolVarP(&o.Yes, "yes", "y", false, "Do not prompt for confirmation")
+	f.DurationVar(&o.Timeout, "timeout", 5*time.Minute, "How long to wait; 0 means no limit")
 	return cmd
 }

@@ -11,6 +11,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 )
@@ -23,9 +24,32 @@ type registration struct {
 	// trust and account are read from the cluster to register.
 	trust   trust
 	account account
+	// superseded lists the Secrets of the account's earlier tokens. credential identifies the new token in the Context's status.
+	superseded []client.Ref
+	credential string
 }
 
 func readRegistration(ctx context.Context, platform *client.Client, text string) (*registration, error) {
+	claim, err := contextNamed(ctx, platform, text)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := client.Get[steading.Context](ctx, platform, client.RefOf(claim))
+	switch {
+	case kerrors.IsNotFound(err):
+		claim.Spec.Credentials.SecretRef = &steading.LocalSecretReference{Name: secretName(claim)}
+	case err != nil:
+		return nil, err
+	case stored.Spec.Machine != nil, stored.Spec.Credentials.SecretRef == nil:
+		return nil, fmt.Errorf("the Context %s exists, and is not a cluster with spec.credentials.secretRef: choose another name, or edit its manifest", claim.Name)
+	default:
+		claim.Spec = *stored.Spec.DeepCopy()
+	}
+	return &registration{platform: platform, claim: claim, stored: stored}, nil
+}
+
+// contextNamed returns a Context with only the namespace and the name that an argument selects.
+func contextNamed(ctx context.Context, platform *client.Client, text string) (*steading.Context, error) {
 	name, err := client.ParseName(text)
 	if err != nil {
 		return nil, err
@@ -34,23 +58,11 @@ func readRegistration(ctx context.Context, platform *client.Client, text string)
 		return nil, fmt.Errorf("%s does not name a Context: write context/TENANT/NAME", text)
 	}
 	namespace, err := platform.NamespaceFor(ctx, name)
-	if err != nil {
-		return nil, err
-	}
-	claim := &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name.Name}}
-	stored, err := client.Get[steading.Context](ctx, platform, client.RefOf(claim))
-	switch {
-	case kerrors.IsNotFound(err):
-		claim.Spec.Credentials.SecretRef = &steading.LocalSecretReference{Name: "context-" + name.Name}
-	case err != nil:
-		return nil, err
-	case stored.Spec.Machine != nil, stored.Spec.Credentials.SecretRef == nil:
-		return nil, fmt.Errorf("the Context %s exists, and is not a cluster with spec.credentials.secretRef: choose another name, or edit its manifest", name.Name)
-	default:
-		claim.Spec = *stored.Spec.DeepCopy()
-	}
-	return &registration{platform: platform, claim: claim, stored: stored}, nil
+	return &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name.Name}}, err
 }
+
+// secretName returns the name of the Secret that context add creates for a new Context.
+func secretName(claim *steading.Context) string { return "context-" + claim.Name }
 
 func (r *registration) isNew() bool { return r.stored == nil }
 
@@ -73,12 +85,17 @@ func (r *registration) check(ctx context.Context) error {
 	return r.writeSecret(ctx, secret, []byte("dry-run"))
 }
 
-// save writes the Secret first, so that the Context never reports a missing credential.
+// save writes the Secret first, so that the Context never reports a missing credential, and a new URL never gets the previous
+// token.
 func (r *registration) save(ctx context.Context, token []byte) error {
 	if err := r.writeSecret(ctx, r.secret(), token); err != nil {
 		return err
 	}
-	err := r.writeClaim(ctx, client.RefOf(r.claim))
+	written, err := client.Get[metav1.PartialObjectMetadata](ctx, r.platform, r.secret())
+	if err == nil {
+		r.credential = names.CredentialVersion(r.claim.Namespace, r.secret().Name, written.ResourceVersion)
+		err = r.writeClaim(ctx, client.RefOf(r.claim))
+	}
 	if err != nil && r.isNew() { // A remaining Secret would block the next attempt.
 		return errors.Join(err, r.platform.Discard(ctx, r.secret()))
 	}

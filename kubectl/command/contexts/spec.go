@@ -4,11 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"net/url"
 	"strings"
+
+	"k8s.io/client-go/rest"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -17,24 +18,11 @@ import (
 )
 
 // configure applies the kubeconfig, the flags and the cluster's ingress controller to a Context's spec.
-func (o *Add) configure(ctx context.Context, cluster *client.Client, r *registration) error {
+func (o *Add) configure(ctx context.Context, cluster *client.Client, config *rest.Config, r *registration) error {
 	spec := &r.claim.Spec
 	platform, err := o.Caller.Config()
 	if err != nil {
 		return err
-	}
-	config, err := cluster.Config()
-	if errors.Is(err, client.ErrNoCluster) {
-		return fmt.Errorf("the kubeconfig %s is empty, or has no current context: check the file, or select a context with --from-context", o.Kubeconfig)
-	}
-	if err != nil {
-		return fmt.Errorf("cannot select the cluster to register: %w", err)
-	}
-	switch administrator, err := cluster.May(ctx, "*", client.NewRef("*", "", "*")); {
-	case err != nil:
-		return fmt.Errorf("cannot use the cluster at %s; check that kubectl works with its kubeconfig: %w", config.Host, err)
-	case !administrator:
-		return fmt.Errorf("you are not an administrator of the cluster at %s: use an administrator's kubeconfig", config.Host)
 	}
 	r.trust, err = readTrust(ctx, cluster, config)
 	if err != nil {

@@ -13,12 +13,17 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 )
 
-// checkBackedUp reports each Tenant whose condition BackedUp is not true. Tenants with the same problem share an entry.
+// checkBackedUp reports the problems of the scheduled backups, and the Tenants that start to be backed up.
 func (c cluster) checkBackedUp(ctx context.Context) finding {
 	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {
 		return readFailed("Tenants", err)
 	}
+	return c.withFirstBackups(ctx, evaluateBackedUp(tenants), tenants)
+}
+
+// evaluateBackedUp reports each Tenant whose condition BackedUp has a problem. Tenants with the same problem share an entry.
+func evaluateBackedUp(tenants []steading.Tenant) finding {
 	var (
 		problems []string
 		affected = map[string][]string{}
@@ -29,7 +34,7 @@ func (c cluster) checkBackedUp(ctx context.Context) finding {
 		switch {
 		case condition.Status == corev1.ConditionTrue:
 			working++
-		case condition.Reason != "":
+		case condition.Reason != "" && condition.Reason != steading.ReasonNoSchedule:
 			problem := strings.TrimSuffix(fmt.Sprintf("(%s): %s", condition.Reason, condition.Message), ": ")
 			if affected[problem] == nil {
 				problems = append(problems, problem)

@@ -16,6 +16,9 @@ func Command(c *client.Client) *cobra.Command {
 		Example: `  # Check the cluster. The command is read-only, and needs cluster administrator permissions.
   kubectl steading doctor
 
+  # Check a tenant's own cluster
+  kubectl steading doctor --kubeconfig lab.yaml
+
   # Print JSON for a script. The command fails if a requirement is not met.
   kubectl steading doctor -o json`,
 		Args:              cobra.NoArgs,

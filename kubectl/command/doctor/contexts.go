@@ -16,9 +16,6 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 )
 
-// contextAccountPrefix begins the names of the ServiceAccount and the ClusterRoleBinding that context add creates.
-const contextAccountPrefix = "steading-context-"
-
 // checkContexts checks for credentials of the platform's own cluster that a tenant's owners can read. The binding of context add outlives
 // its Context, and a Context that was applied as a manifest has no such binding, so the check looks for both.
 func (c cluster) checkContexts(ctx context.Context) finding {
@@ -37,7 +34,7 @@ func (c cluster) checkContexts(ctx context.Context) finding {
 	}
 	var bound []string
 	for _, b := range bindings {
-		if strings.HasPrefix(b.Name, contextAccountPrefix) && b.RoleRef.Name == "cluster-admin" {
+		if strings.HasPrefix(b.Name, names.ContextAccountPrefix) && b.RoleRef.Name == "cluster-admin" {
 			bound = append(bound, b.Name)
 		}
 	}

@@ -96,6 +96,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
 		{AntiAffinityCheck, at.checkAntiAffinity},
 		{"Contexts", at.checkContexts}, {"Context routes", at.checkContextRoutes},
+		{"URL access", at.checkAccess},
 		{"Namespaces", at.checkUnclaimed},
 		{"Built images", at.checkBuiltImages},
 		{"Expiry", at.checkExpiry},
@@ -104,6 +105,11 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 	if len(only) > 0 {
 		all = slices.DeleteFunc(all, func(q namedCheck) bool { return !slices.Contains(only, q.name) })
 	}
+	return runChecks(ctx, all)
+}
+
+// runChecks runs checks concurrently, and returns their results in the same order.
+func runChecks(ctx context.Context, all []namedCheck) ([]version.Check, error) {
 	checks := make([]version.Check, len(all))
 	var running sync.WaitGroup
 	for i, one := range all {
@@ -119,6 +125,11 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 // settingsRef returns the reference to provider-runtime's ClusterProviderConfig.
 func settingsRef() client.Ref {
 	return client.NewRef("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig)
+}
+
+// backupSettingsRef returns the reference to provider-backup's ClusterProviderConfig.
+func backupSettingsRef() client.Ref {
+	return client.NewRef("backup.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig)
 }
 
 // A workload duplicates some fields of Deployment and DaemonSet, because importing their package would make the plugin larger.

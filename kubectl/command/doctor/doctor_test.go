@@ -63,6 +63,12 @@ func onEKS(annotation, drivers, nodes string) answers {
 	}
 }
 
+const claimList = "/api/v1/persistentvolumeclaims"
+
+func boundClaim(request, capacity string) string {
+	return "{spec: {storageClassName: gp3, resources: {requests: {storage: " + request + "}}}, status: {capacity: {storage: " + capacity + "}}}"
+}
+
 func TestEachMissingRequirementIsReportedWithItsRemedy(t *testing.T) {
 	fit := answers{
 		"/version": "gitVersion: v1.34.3-eks-1", deployments: crossplane("2.4.1", "1"), daemonSets: daemons("kube-proxy", "cilium"), pods: "items: []",
@@ -120,6 +126,11 @@ func TestEachMissingRequirementIsReportedWithItsRemedy(t *testing.T) {
 		{answers{classes: strings.Replace(fit[classes], "}}}]", "}}, parameters: {type: hyperdisk-balanced}}]", 1)}, "Storage", trace.Waiting, "minVolumeSize: 4Gi"},
 		{answers{classes: strings.Replace(fit[classes], "}}}]", "}}, parameters: {type: hyperdisk-balanced}}]", 1), settings: "spec: {classes: [{minVolumeSize: 4Gi}]}"},
 			"Storage", trace.Good, "the default class"},
+		{answers{claimList: "items: [" + boundClaim("2Gi", "10Gi") + ", " + boundClaim("20Gi", "20Gi") + "]"}, "Storage", trace.Waiting, "minVolumeSize: 10Gi"},
+		{answers{claimList: "items: [" + boundClaim("2Gi", "10Gi") + "]", settings: "spec: {classes: [{minVolumeSize: 10Gi}]}"}, "Storage", trace.Good, "gp3"},
+		{answers{claimList: "items: [" + boundClaim("2Gi", "10Gi") + ", " + boundClaim("2Gi", "2Gi") + "]"}, "Storage", trace.Good, "gp3"},
+		{onEKS(defaultClass, "items: []", "items: [{spec: {drivers: [{name: ebs.csi.aws.com, allocatable: {count: 16}}, {name: other, allocatable: {count: 2}}]}}]"),
+			"Storage", trace.Good, "as few as 16 volumes"},
 		{answers{settings: "spec: {}", nodeList: twoZones}, "Nodes", trace.Waiting, "requests.memoryPercent"},
 		{answers{settings: "spec: {requests: {memoryPercent: 50}}", nodeList: twoZones}, "Nodes", trace.Good, "suit"},
 		{answers{settings: "spec: {}", nodeList: "items: [{metadata: {labels: {karpenter.sh/nodepool: a}}}]"}, "Nodes", trace.Waiting, "podAnnotations"},

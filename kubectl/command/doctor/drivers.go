@@ -23,20 +23,26 @@ var migrated = map[string]string{
 	"kubernetes.io/vsphere-volume": "csi.vsphere.vmware.com",
 }
 
+var csiNodes = client.NewRef("storage.k8s.io", "v1", "csinodes")
+
+type csiNode struct {
+	Spec struct {
+		Drivers []struct {
+			Name        string `json:"name"`
+			Allocatable struct {
+				Count int `json:"count"`
+			} `json:"allocatable"`
+		} `json:"drivers"`
+	} `json:"spec"`
+}
+
 // csiDrivers is the set of the installed CSI drivers' names. Nil means that the drivers could not be listed.
 type csiDrivers map[string]bool
 
 // csiDrivers returns the installed CSI drivers. It reads CSINodes as well as CSIDrivers, because a driver need not have a CSIDriver object.
 func (c cluster) csiDrivers(ctx context.Context) csiDrivers {
-	type csiNode struct {
-		Spec struct {
-			Drivers []struct {
-				Name string `json:"name"`
-			} `json:"drivers"`
-		} `json:"spec"`
-	}
 	declared, err1 := client.List[metav1.PartialObjectMetadata](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "csidrivers"))
-	nodes, err2 := client.List[csiNode](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "csinodes"))
+	nodes, err2 := client.List[csiNode](ctx, c.Caller, csiNodes)
 	if errors.Join(err1, err2) != nil {
 		return nil
 	}

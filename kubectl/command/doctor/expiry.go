@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/problem"
+	"github.com/steading-dev/steading/internal/disposable"
 	"github.com/steading-dev/steading/kubectl/command/invite"
 )
 
@@ -58,7 +58,7 @@ func expiringCredentials(all []*steading.Context) (warnings []string) {
 // expiringEnvironments omits previews and the sandboxes of coding agents, because they are meant to expire.
 func (c cluster) expiringEnvironments(ctx context.Context, all []*steading.Environment, now time.Time) (warnings []string) {
 	all = slices.DeleteFunc(all, func(e *steading.Environment) bool {
-		return !client.ExpiresSoon(e, now) || problem.IsDisposable(e)
+		return !client.ExpiresSoon(e, now) || disposable.Is(e)
 	})
 	slices.SortStableFunc(all, func(a, b *steading.Environment) int {
 		return a.Status.Schedule.ExpiresAt.Compare(b.Status.Schedule.ExpiresAt.Time)

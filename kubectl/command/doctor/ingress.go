@@ -41,6 +41,13 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 
 // offerIngress lists the IngressClasses and Gateways that could serve hostnames.
 func (c cluster) offerIngress(ctx context.Context) finding {
+	return c.withIngresses(ctx, func(offers string) finding {
+		return absent("environments on this cluster have no hostnames yet: set platformCluster.exposure to use %s", offers)
+	})
+}
+
+// withIngresses calls describe with a list of the cluster's IngressClasses and Gateways, if there are any.
+func (c cluster) withIngresses(ctx context.Context, describe func(offers string) finding) finding {
 	var offers []string
 	for _, kind := range []struct {
 		name string
@@ -57,7 +64,7 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 	if len(offers) == 0 {
 		return absent("there is no IngressClass and no Gateway: environments on this cluster cannot have hostnames")
 	}
-	return absent("environments on this cluster have no hostnames yet: set platformCluster.exposure to use %s", strings.Join(offers, " or "))
+	return describe(strings.Join(offers, " or "))
 }
 
 // exposureOf returns spec.platformCluster.exposure. It is nil if the environments on the platform's cluster have no hostnames.

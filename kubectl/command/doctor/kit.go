@@ -9,13 +9,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/problem"
 )
 
 func (c cluster) checkKit(ctx context.Context) finding {
-	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, client.NewRef("backup.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig))
+	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, backupSettingsRef())
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("the recovery kit needs a bucket")

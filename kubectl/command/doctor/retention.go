@@ -15,51 +15,54 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/client/display"
 	"github.com/steading-dev/steading/internal/retention"
 )
 
-// checkRetention suggests spec.backup.keepObsolete, and lists the obsolete backups that this field does not delete. It never reports a
-// failure.
+// checkRetention lists the obsolete backups that spec.backup.keepObsolete does not delete. It never reports a failure.
 func (c cluster) checkRetention(ctx context.Context) finding {
 	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {
 		return readFailed("Tenants", err)
 	}
-	tenants = slices.DeleteFunc(tenants, func(t steading.Tenant) bool { return t.Spec.Backup == nil || t.DeletionTimestamp != nil })
+	tenants = slices.DeleteFunc(tenants, func(t steading.Tenant) bool {
+		return backupdefaults.KeepObsolete(t.Spec.Backup) == "" || t.DeletionTimestamp != nil
+	})
 	if len(tenants) == 0 {
-		return absent("no Tenant has spec.backup")
-	}
-	environments, err := client.List[steading.Environment](ctx, c.Caller, client.Ref{Resource: client.Environments})
-	if err != nil {
-		return readFailed("Environments", err)
+		return absent("no Tenant limits the age of obsolete backups")
 	}
 	exports, err := client.List[backupv1.TenantExport](ctx, c.Caller, client.Ref{Resource: client.TenantExports})
 	if err != nil && !kerrors.IsNotFound(err) {
 		return readFailed("TenantExports", err)
 	}
-	state := retention.State{Now: time.Now(), Backups: retention.BackupsOf(exports), Claims: environments}
 	var events []runtimev1.UsageEvent
-	// Read the usage events only if they can matter, because there may be very many.
-	if slices.ContainsFunc(state.Backups, func(b retention.Backup) bool { return (b.Scheduled || b.SafetyOf != "") && b.Period() == 0 }) {
+	var dependents retention.Dependents
+	// Read the other objects only if a backup can be a leftover, because there may be very many usage events.
+	if slices.ContainsFunc(retention.BackupsOf(exports), func(b retention.Backup) bool { return (b.Scheduled || b.SafetyOf != "") && b.Period() == 0 }) {
 		events, err = listIfServed[runtimev1.UsageEvent](ctx, c, runtimev1.GroupVersion.WithResource("usageevents"))
 		if err != nil {
 			return readFailed("UsageEvents", err)
 		}
-		state.Readers, err = c.readers(ctx)
+		dependents, err = c.dependents(ctx)
 		if err != nil {
-			return readFailed("the restores and clones", err)
+			return readFailed("the environments, restores and clones", err)
 		}
 	}
-	return withEffectOnCopies(evaluateRetention(tenants, state, events), tenants, environments, exports)
+	return evaluateRetention(tenants, retention.ForAdvice(time.Now(), exports, dependents), events)
 }
 
-// readers returns the restores and clones that still need a backup.
-func (c cluster) readers(ctx context.Context) ([]retention.Reader, error) {
-	restores, err := listIfServed[backupv1.TenantRestore](ctx, c, backupv1.GroupVersion.WithResource("tenantrestores"))
-	origins, listing := listIfServed[backupv1.Origin](ctx, c, backupv1.GroupVersion.WithResource("origins"))
-	return retention.ReadersOf(restores, origins), cmp.Or(err, listing)
+// dependents returns the objects that may still need a backup.
+func (c cluster) dependents(ctx context.Context) (retention.Dependents, error) {
+	claims, claimsErr := client.List[steading.Environment](ctx, c.Caller, client.Ref{Resource: client.Environments})
+	releases, releasesErr := listIfServed[runtimev1.Release](ctx, c, runtimev1.GroupVersion.WithResource("releases"))
+	restores, restoresErr := listIfServed[backupv1.TenantRestore](ctx, c, backupv1.GroupVersion.WithResource("tenantrestores"))
+	origins, originsErr := listIfServed[backupv1.Origin](ctx, c, backupv1.GroupVersion.WithResource("origins"))
+	if err := cmp.Or(claimsErr, releasesErr, restoresErr, originsErr); err != nil {
+		return retention.Dependents{}, err
+	}
+	return retention.DependentsOf(claims, releases, restores, origins), nil
 }
 
 // listIfServed lists a resource in all namespaces. A resource that the platform does not have is empty.
@@ -71,24 +74,16 @@ func listIfServed[T any](ctx context.Context, c cluster, resource schema.GroupVe
 	return all, err
 }
 
-func evaluateRetention(tenants []steading.Tenant, state retention.State, events []runtimev1.UsageEvent) finding {
-	var unlimited, ids, advice []string
+func evaluateRetention(tenants []steading.Tenant, state *retention.State, events []runtimev1.UsageEvent) finding {
+	var ids, advice []string
 	var size int64
 	var adopted bool
 	for _, t := range tenants {
-		if t.Spec.Backup.KeepObsolete == "" {
-			unlimited = append(unlimited, t.Name)
-		}
-		for _, b := range retention.Leftovers(state, &t, events) {
+		for _, b := range state.Leftovers(&t, events) {
 			ids = append(ids, b.Bundle)
 			size += b.Size
 			adopted = adopted || t.Annotations[names.AnnotationAdoptFrom] != ""
 		}
-	}
-	if len(unlimited) > 0 {
-		advice = append(advice, fmt.Sprintf(`in %s, safety copies and the backups of deleted environments never expire. To limit new ones, set spec.backup.keepObsolete: `+
-			`kubectl patch tenant %s -n %s --type merge -p '{"spec":{"backup":{"keepObsolete":"%s"}}}'`,
-			strings.Join(unlimited, ", "), strings.Join(unlimited, " "), names.SystemNamespace, retention.DefaultPeriod))
 	}
 	if len(ids) > 0 {
 		what, caution := "safety copies and backups of deleted environments", "If you no longer need them"
@@ -97,7 +92,7 @@ func evaluateRetention(tenants []steading.Tenant, state retention.State, events 
 			caution = "If the recovery is complete, no other platform uses them, and you no longer need them"
 		}
 		advice = append(advice, fmt.Sprintf("%s of %s will not expire. %s, run kubectl steading bundles delete %s",
-			display.Bytes(size), what, caution, strings.Join(ids, " ")))
+			bytesize.Format(size), what, caution, strings.Join(ids, " ")))
 	}
-	return adviceOr(advice, good("each Tenant with spec.backup has keepObsolete, and no older leftovers remain"))
+	return adviceOr(advice, good("no obsolete backup is left without an end"))
 }

@@ -12,9 +12,10 @@ import (
 	"github.com/steading-dev/steading/internal/client/trace"
 )
 
-func TestRetentionSuggestsTheFieldAndListsLeftovers(t *testing.T) {
+func TestRetentionListsLeftovers(t *testing.T) {
 	const (
-		without    = "{metadata: {name: acme}, spec: {backup: {}}}"
+		without    = "{metadata: {name: acme}}"
+		forever    = "{metadata: {name: acme}, spec: {backup: {keepObsolete: forever}}}"
 		with       = "{metadata: {name: acme}, spec: {backup: {keepObsolete: 30d}}}"
 		recovered  = "{metadata: {name: acme, annotations: {steading.dev/adopt-from: earlier}}, spec: {backup: {keepObsolete: 30d}}}"
 		dev        = "{metadata: {namespace: tenant-acme, name: dev, uid: live}}"
@@ -36,8 +37,8 @@ func TestRetentionSuggestsTheFieldAndListsLeftovers(t *testing.T) {
 		state                        trace.State
 		suffix                       string
 	}{
-		"NoBackups":                  {"{metadata: {name: acme}}", "", "", nil, trace.Off, "spec.backup"},
-		"FieldIsMissing":             {without, "", "", nil, trace.Waiting, `kubectl patch tenant acme -n steading-system --type merge -p '{"spec":{"backup":{"keepObsolete":"30d"}}}'`},
+		"KeptForever":                {forever, "", longAgo, []string{scheduled, newer}, trace.Off, "obsolete backups"},
+		"FromBeforeTheDefault":       {without, "", longAgo, []string{scheduled, newer}, trace.Waiting, "run kubectl steading bundles delete newer old"},
 		"DeletedLongAgo":             {with, "", longAgo, []string{scheduled, newer}, trace.Waiting, "run kubectl steading bundles delete newer old"},
 		"DeletedJustNow":             {with, "", now, []string{scheduled, newer}, trace.Good, ""},
 		"MerelyAbsent":               {with, "", "", []string{scheduled, newer}, trace.Waiting, "run kubectl steading bundles delete old"},

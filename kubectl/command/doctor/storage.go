@@ -71,13 +71,26 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 		return warning("the default class %s does not provision volumes: each environment waits until you create a PersistentVolume", chosen.Name)
 	case chosen.VolumeBindingMode != "WaitForFirstConsumer" && c.hasZones(ctx):
 		return warning("the default class %s may put an environment's volumes into different zones: use a StorageClass with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
-	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk") && !c.raisesVolumes(ctx):
-		return warning("the default class %s cannot provision volumes below 4Gi, but environments request 2Gi: "+
-			"add an entry with \"minVolumeSize: 4Gi\" to \"classes\" in the settings, and name that entry in each Tenant's classes.default", chosen.Name)
-	case !chosen.AllowVolumeExpansion:
-		return good("the default class is %s; its volumes cannot be expanded", chosen.Name)
 	}
-	return good("the default class is %s", chosen.Name)
+	return c.checkVolumes(ctx, *chosen)
+}
+
+// checkVolumes reports the limits of the default class's volumes.
+func (c cluster) checkVolumes(ctx context.Context, class storageClass) finding {
+	const advice = "add an entry with \"minVolumeSize: %s\" to \"classes\" in the settings, and name that entry in each Tenant's classes.default"
+	limit := c.attachLimit(ctx, class)
+	if !c.raisesVolumes(ctx) {
+		if strings.HasPrefix(class.Parameters["type"], "hyperdisk") {
+			return warning("the default class %s cannot provision volumes below 4Gi, but environments request 2Gi: "+advice+"%s", class.Name, "4Gi", limit)
+		}
+		if size := c.roundedSize(ctx, class); size != nil {
+			return warning("the default class %s rounds volumes up to %s, but quotas count the requested sizes: "+advice+"%s", class.Name, size, size, limit)
+		}
+	}
+	if !class.AllowVolumeExpansion {
+		return good("the default class is %s; its volumes cannot be expanded%s", class.Name, limit)
+	}
+	return good("the default class is %s%s", class.Name, limit)
 }
 
 // hasZones reports whether the nodes span several zones. It returns false if the nodes cannot be listed, because checkNodes reports that

@@ -18,7 +18,7 @@ func TestDeletionIsAdvisedOnlyIfItMakesRoom(t *testing.T) {
 		35: "Deleting backups cannot make room. For more space, enlarge the disk",
 	} {
 		store.Shortfall = shortfall
-		if got := adviseOnSpace(store, exports); !strings.HasSuffix(got, want) {
+		if got := adviseOnSpace(store, stateOf(exports)); !strings.HasSuffix(got, want) {
 			t.Errorf("with a shortfall of %d: got %q, want it to end with %q", shortfall, got, want)
 		}
 	}

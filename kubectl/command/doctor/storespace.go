@@ -11,8 +11,8 @@ import (
 	"time"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/client/display"
 	"github.com/steading-dev/steading/internal/retention"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -35,16 +35,16 @@ func (c cluster) checkStoreSpace(ctx context.Context) finding {
 	if err != nil {
 		return warning("%s; %s", describeSpace(store), readFailed("TenantExports", err).text)
 	}
-	readers, err := c.readers(ctx)
+	dependents, err := c.dependents(ctx)
 	if err != nil {
-		return warning("%s; %s", describeSpace(store), readFailed("the restores and clones", err).text)
+		return warning("%s; %s", describeSpace(store), readFailed("the environments, restores and clones", err).text)
 	}
-	return warning("%s. %s", describeSpace(store), adviseOnSpace(store, exports, readers...))
+	return warning("%s. %s", describeSpace(store), adviseOnSpace(store, retention.ForAdvice(time.Now(), exports, dependents)))
 }
 
 // describeSpace returns the free space, and the tenants' sizes with the largest first.
 func describeSpace(store *bundles.Store) string {
-	text := fmt.Sprintf("%d%% full, with %s of %s free", store.Percent(), display.Bytes(store.Free), display.Bytes(store.Capacity))
+	text := fmt.Sprintf("%d%% full, with %s of %s free", store.Percent(), bytesize.Format(store.Free), bytesize.Format(store.Capacity))
 	if store.NearlyFull() {
 		text += ": " + store.Limit
 	}
@@ -54,16 +54,15 @@ func describeSpace(store *bundles.Store) string {
 	}
 	var each []string
 	for _, tenant := range slices.SortedFunc(maps.Keys(sizes), func(a, b string) int { return cmp.Or(cmp.Compare(sizes[b], sizes[a]), cmp.Compare(a, b)) }) {
-		each = append(each, tenant+" "+display.Bytes(sizes[tenant]))
+		each = append(each, tenant+" "+bytesize.Format(sizes[tenant]))
 	}
 	return text + "; backups by tenant: " + strings.Join(each, ", ")
 }
 
 // adviseOnSpace returns the remedies for a nearly full store. A command comes last, so that it can be copied up to the end of the line.
-func adviseOnSpace(store *bundles.Store, exports []backupv1.TenantExport, readers ...retention.Reader) string {
+func adviseOnSpace(store *bundles.Store, state *retention.State) string {
 	enlarge := store.Remedy
-	state := &retention.State{Now: time.Now(), Backups: retention.BackupsOf(exports), Readers: readers, Stored: store.Bundles}
-	chosen, size := state.FreeSpace(store.Capacity/100*(100-targetPercent) - store.Free + store.Shortfall)
+	chosen, size := state.FreeSpace(store.Bundles, store.Capacity/100*(100-targetPercent)-store.Free+store.Shortfall)
 	if advice := adviseOnShortfall(store, size); advice != "" {
 		return advice
 	}

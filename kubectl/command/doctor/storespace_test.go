@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/internal/retention"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -20,6 +21,7 @@ func history(lines ...string) (all []backupv1.TenantExport, stored map[string]bo
 		words := strings.Fields(line)
 		x, e := backupv1.TenantExport{}, backupv1.EnvironmentExport{Name: "dev", Scheduled: true, Size: 10, WholeSize: 10}
 		e.Bundle, e.Phase, e.StartedAt = words[0], backupv1.Complete, new(metav1.NewTime(time.Unix(int64(i), 0)))
+		e.Stores = make([]backupv1.StoreProgress, 1)
 		stored[e.Bundle] = true
 		for _, word := range words[1:] {
 			switch word {
@@ -31,6 +33,8 @@ func history(lines ...string) (all []backupv1.TenantExport, stored map[string]bo
 				e.Defect = &backupv1.Defect{}
 			case "large":
 				e.WholeSize = 20
+			case "omits":
+				e.NotIncluded = []runtimev1.Omission{{Name: "Secret key", Reason: "NotFound"}}
 			case "files":
 				x.Spec.Files = true
 			case "recreated":
@@ -52,13 +56,18 @@ func history(lines ...string) (all []backupv1.TenantExport, stored map[string]bo
 				e.MissingSince = e.StartedAt
 				delete(stored, e.Bundle)
 			default:
-				e.Stores = append(e.Stores, backupv1.StoreProgress{Base: strings.TrimPrefix(word, "base=")})
+				e.Stores[0].Base = strings.TrimPrefix(word, "base=")
 			}
 		}
 		x.Status.Environments = []backupv1.EnvironmentExport{e}
 		all = append(all, x)
 	}
 	return all, stored
+}
+
+// stateOf returns the state of a platform on which nothing needs a backup.
+func stateOf(exports []backupv1.TenantExport) *retention.State {
+	return retention.ForAdvice(time.Now(), exports, retention.DependentsOf(nil, nil, nil, nil))
 }
 
 func TestOnlySupersededBackupsAreSuggestedForDeletion(t *testing.T) {
@@ -68,6 +77,7 @@ func TestOnlySupersededBackupsAreSuggestedForDeletion(t *testing.T) {
 		want    string
 	}{
 		"OldestFirstUntilEnoughIsFree":           {[]string{"a", "b", "c", "d"}, 20, "a b"},
+		"AnOmissionSupersedesOnlyItsLike":        {[]string{"a", "b", "c omits", "d omits", "e omits"}, 100, "a d"},
 		"NewestStays":                            {[]string{"a", "b"}, 100, "a"},
 		"NewestGoodBackupStays":                  {[]string{"a", "b", "c defective", "d safety"}, 100, "a"},
 		"DeletedBundleSupersedesNothing":         {[]string{"a deleted", "b", "c", "d deleted"}, 100, "b"},
@@ -83,8 +93,7 @@ func TestOnlySupersededBackupsAreSuggestedForDeletion(t *testing.T) {
 		"RotatingBackupSupersedesNoPermanentOne": {[]string{"a requested", "b period", "c period"}, 100, "b"},
 	} {
 		exports, stored := history(tc.backups...)
-		state := &retention.State{Now: time.Now(), Backups: retention.BackupsOf(exports), Stored: stored}
-		chosen, size := state.FreeSpace(tc.wanted)
+		chosen, size := stateOf(exports).FreeSpace(stored, tc.wanted)
 		var ids []string
 		for _, b := range chosen {
 			ids = append(ids, b.Bundle)
@@ -104,10 +113,10 @@ func TestNearlyFullStoreIsDescribedWithItsRemedies(t *testing.T) {
 	if got, want := describeSpace(store), "85% full, with 15B of 100B free: the limit; backups by tenant: globex 60B, acme 20B"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := adviseOnSpace(store, exports); !strings.HasSuffix(got, "run kubectl steading bundles delete a b c") || !strings.Contains(got, "enlarge the disk") {
+	if got := adviseOnSpace(store, stateOf(exports)); !strings.HasSuffix(got, "run kubectl steading bundles delete a b c") || !strings.Contains(got, "enlarge the disk") {
 		t.Errorf("got %q, want the command that leads to 60%%, and advice on the disk", got)
 	}
-	if got := adviseOnSpace(store, exports[:1]); strings.Contains(got, "bundles delete") || !strings.Contains(got, "enlarge the disk") {
+	if got := adviseOnSpace(store, stateOf(exports[:1])); strings.Contains(got, "bundles delete") || !strings.Contains(got, "enlarge the disk") {
 		t.Errorf("got %q, want no deletion of the only backup, and advice on the disk", got)
 	}
 }
@@ -117,8 +126,8 @@ func TestRequestedAndLargerBackupsAreNamedSeparately(t *testing.T) {
 	store := &bundles.Store{Bundles: stored}
 	store.Capacity, store.Free = 100, 15
 	store.Folders = map[string]int64{"acme": 40}
-	got := adviseOnSpace(store, exports)
-	for _, want := range []string{"Users have requested these: archive. ", "has since been lost: before. ", "bundles delete nightly archive before"} {
+	got := adviseOnSpace(store, stateOf(exports))
+	for _, want := range []string{"Users have requested these: archive. ", "may have been lost: before. ", "bundles delete nightly archive before"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to contain %q", got, want)
 		}

@@ -1,22 +1,19 @@
 package install
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"path"
 	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/yamlstream"
 	"github.com/steading-dev/steading/kubectl/command/install/dryrun"
 )
 
@@ -71,19 +68,8 @@ type renderedObject struct {
 	Spec json.RawMessage `json:"spec"`
 }
 
-func (r renderedRelease) objects() (all []renderedObject, _ error) {
-	decoder := utilyaml.NewYAMLToJSONDecoder(bytes.NewReader(r.manifests))
-	for {
-		var o renderedObject
-		err := decoder.Decode(&o)
-		if errors.Is(err, io.EOF) {
-			return all, nil
-		}
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, o)
-	}
+func (r renderedRelease) objects() ([]renderedObject, error) {
+	return yamlstream.Decode[renderedObject](r.manifests)
 }
 
 func (o renderedObject) isWorkload() bool {
@@ -194,7 +180,7 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 		artifact{byNodes: true, agent: true, ref: cmp.Or(given.AgentImage, registry+"/agent") + ":" + chart.Version},
 		artifact{byNodes: true, ref: cmp.Or(backup.UnitImage, names.UnitImage(chart.Repository, chart.Version))})
 	gate := cmp.Or(given.Gate, &runtimev1.GateSettings{})
-	all = append(all, gateArtifacts(cmp.Or(gate.Image, names.GateImage(chart.Repository, chart.Version)), version, byProvider.secrets)...)
+	all = append(all, gateArtifacts(cmp.Or(gate.Image, names.GateImage(chart.Repository, chart.Version)), byProvider.secrets)...)
 	if given.Components != nil || len(defaults.Components) == 0 {
 		return all, nil
 	}
@@ -206,10 +192,7 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 
 // gateArtifacts returns the gate's image as an artifact that the platform's cluster pulls. If that pull uses pull Secrets, it adds a second
 // artifact for tenants' clusters, which pull the image without Secrets.
-func gateArtifacts(image, version string, pullSecrets []string) []artifact {
-	if older(version, "0.6.0-0") { // Before 0.6.0, the gate gets no pull Secret.
-		return []artifact{{ref: image, byNodes: true}}
-	}
+func gateArtifacts(image string, pullSecrets []string) []artifact {
 	all := []artifact{{ref: image, namespace: names.SystemNamespace, secrets: pullSecrets}}
 	if len(pullSecrets) > 0 {
 		all = append(all, artifact{ref: image, byNodes: true, optional: true})

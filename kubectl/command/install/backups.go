@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
@@ -25,9 +24,6 @@ type Backups struct {
 	// KeysFile is a file with a Secret of backup keys, which are added to the platform's keys.
 	KeysFile string
 }
-
-// requested reports whether a flag enables backups.
-func (b Backups) requested() bool { return b.Bucket != "" || b.ObjectStore != nil && *b.ObjectStore }
 
 //nolint:gosec,nolintlint // G101: these are the names of Secrets and variables.
 const (
@@ -138,11 +134,6 @@ func givenCredential(name string) (*corev1.Secret, error) {
 
 func credentialSecret(name, id, key string) *corev1.Secret {
 	return newSecret(name, map[string][]byte{"accessKeyID": []byte(id), "secretAccessKey": []byte(key)})
-}
-
-// nightlyBackups returns the default backup settings of a tenant on a platform that has a bucket.
-func nightlyBackups() *steading.TenantBackup {
-	return &steading.TenantBackup{Schedule: "0 3 * * *", KeepDeleted: "30d"}
 }
 
 func describeBucket(d backupv1.Destination) string {

@@ -19,13 +19,12 @@ func TestAnotherServerDoesNotInheritTheFormerSettings(t *testing.T) {
 	at.want(t, move+" --dry-run", "to the bucket backups at https://new.example.com", "Remove the former bucket's prefix, region from")
 	at.want(t, move+" --dry-run --bucket-region south", "Remove the former bucket's prefix from")
 	at.want(t, move+" --print values", "earlierDestinations: - bucket: by-hand", "prefix: folder region: north")
-	at.want(t, move+" --dry-run --version 0.8.0", "by-hand/folder at https://old.example.com can no longer be restored: version 0.8.0 reads only one bucket")
 }
 
 func TestLiveBackupSettingsSurviveAnUpgrade(t *testing.T) {
 	values := k3s.values(t, first+" -f "+file(t, "settings: {backup: {recipients: [age1kept, age1revoked], maxPause: 1m}}"))
 	at := installed(t).with(answers{
-		ourRelease:    revision{version: "0.5.0", values: values, tested: true}.list(t),
+		ourRelease:    revision{version: "0.9.0", values: values, tested: true}.list(t),
 		backupConfigs: "items: [{spec: {recipients: [age1kept], maxPause: 1m, maxRestore: 6h}}]",
 	})
 	at.want(t, "install", "Nothing was changed")

@@ -2,7 +2,6 @@ package install
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/pullsecret"
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // These suffixes are appended to a tenant's name to form the names of its build Secrets.
@@ -87,7 +87,7 @@ func (t Team) checkPullRegistries(logins pullsecret.Logins) error {
 // readDockerConfig reads a docker config.json, and returns a Secret with only the entries for the given registries. The filter is needed
 // because an operator's own file often has credentials for many other registries.
 func readDockerConfig(file, name string, registries []string) (*corev1.Secret, pullsecret.Logins, error) {
-	text, err := os.ReadFile(file) //nolint:gosec // The user chooses the path.
+	text, err := textfile.Read(file)
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot read the credential for builds: %w", err)
 	}

@@ -94,10 +94,10 @@ func TestFailedChecksAreReportedTogether(t *testing.T) {
 
 func TestFailedChecksAreWarningsOnlyOnAWorkingPlatform(t *testing.T) {
 	at, values := installed(t).with(newEKS, answers{dnsRecord: ""}), k3s.values(t, first)
-	failed := at.with(answers{ourRelease: revision{version: "0.5.0", values: values, status: release.StatusFailed}.list(t)})
+	failed := at.with(answers{ourRelease: revision{version: "0.9.0", values: values, status: release.StatusFailed}.list(t)})
 	settings := answers{"/apis/runtime.steading.dev/v1alpha1/clusterproviderconfigs": "items: [{spec: {runtimeChart: {version: 0.4.0}}}]"}
 
-	at.want(t, "install --dry-run --version 0.6.0", "Warning: there is no DNS record", "Warning: the default class gp2", "!error")
+	at.want(t, "install --dry-run --version 0.9.5", "Warning: there is no DNS record", "Warning: the default class gp2", "!error")
 	failed.with(settings).want(t, "install --dry-run", "Warning: there is no DNS record", "!error")
 	failed.want(t, "install --dry-run", refused)
 }
@@ -221,9 +221,6 @@ func TestThePlatformsOwnPodsPullAPrivateGateImage(t *testing.T) {
 	r := newRegistry(t, func(path string) bool { return strings.HasPrefix(path, "/v2/you/gate/") })
 	k3s.want(t, r.install(t, ""), refused, "--registry-config FILE: "+r.host+"/you/gate:", "!credential on the nodes")
 	k3s.want(t, r.install(t, "--registry-config "+file(t, r.config(registryPassword))), asks, "Warning: clusters that tenants register", "/you/gate:")
-	if old := gateArtifacts("gate:0.5.0", "v0.5.0", []string{registrySecret}); len(old) != 1 || len(old[0].secrets) > 0 || old[0].optional {
-		t.Errorf("the gate of v0.5.0 has no pull Secret, but is checked as %+v", old)
-	}
 }
 
 func TestThePullSecretIsCreatedWhileHelmRuns(t *testing.T) {
@@ -259,7 +256,7 @@ func TestAnUpgradeFromAPrivateRegistryAsksForTheCredentialAgain(t *testing.T) {
 	t.Setenv("PATH", t.TempDir()) // With an empty PATH, helm is not found.
 	values := k3s.values(t, first+" --registry-config "+file(t, testRegistry{host: "ghcr.io"}.config("secret")))
 	installed(t).with(answers{ourRelease: revision{version: "0.4.0", values: values}.list(t)}).want(t, "install", "Pass --registry-config FILE again")
-	installed(t).want(t, "install --version 0.6.0", "cannot use the chart", "!--registry-config")
+	installed(t).want(t, "install --version 0.9.5", "cannot use the chart", "!--registry-config")
 }
 
 func TestThePullSecretHasNoOtherLogin(t *testing.T) {

@@ -105,12 +105,12 @@ func (a answers) serve(t *testing.T, line string) *client.Client {
 	return client.For(&rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, "")
 }
 
-// run runs a command line as plugin version v0.5.0, and returns all its output followed by its error.
+// run runs a command line as plugin version v0.9.0, and returns all its output followed by its error.
 func (a answers) run(t *testing.T, line string) string {
 	t.Helper()
 	c := a.serve(t, line)
 	install := &Install{Caller: c, Checks: Checks{Resolver: nameServer(t, a[dnsRecord]), Transport: loopbackOnly{}, Dial: dialLoopback}}
-	root, out := &cobra.Command{Version: "v0.5.0", SilenceErrors: true, SilenceUsage: true}, &strings.Builder{}
+	root, out := &cobra.Command{Version: "v0.9.0", SilenceErrors: true, SilenceUsage: true}, &strings.Builder{}
 	root.AddCommand(install.command(), UninstallCommand(c))
 	root.SetIn(strings.NewReader(""))
 	root.SetOut(out)

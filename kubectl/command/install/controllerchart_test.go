@@ -50,7 +50,7 @@ func TestChartAppliesEachControllersAnnotations(t *testing.T) {
 			continue
 		}
 		t.Run(c.Name, func(t *testing.T) {
-			got := chartAnnotations(t, behind(c.IngressID).values(t, behindController+" --version 0.10.0 --https acme"))
+			got := chartAnnotations(t, behind(c.IngressID).values(t, behindController+" --version 0.10.0 --https acme --object-store"))
 			if len(got) != 3 {
 				t.Fatalf("got %v, want two Ingresses and a solver", got)
 			}

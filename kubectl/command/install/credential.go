@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/pullsecret"
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // registrySecret is the pull Secret of --registry-config. Crossplane and provider-runtime each have a copy in their namespace.
@@ -26,7 +26,7 @@ func (s *Source) useCredential(v *values, registry string) error {
 	if s.RegistryConfig == "" {
 		return nil
 	}
-	text, err := os.ReadFile(s.RegistryConfig)
+	text, err := textfile.Read(s.RegistryConfig)
 	if err != nil {
 		return fmt.Errorf("cannot read the --registry-config file: %w", err)
 	}

@@ -3,7 +3,6 @@ package install
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,9 +15,7 @@ import (
 )
 
 const (
-	// firstChartWithEarlierDestinations is the lowest version whose settings have the field earlierDestinations.
-	firstChartWithEarlierDestinations = "0.9.0-0"
-	// maxEarlierDestinations is the limit of that field.
+	// maxEarlierDestinations is the limit of the setting earlierDestinations.
 	maxEarlierDestinations = 16
 
 	earlierBackups = "Earlier backups"
@@ -76,11 +73,7 @@ func (b bucketPlanner) tryEarlier(ctx context.Context, d backupv1.Destination) t
 
 // keeps reports whether a destination stays in the settings, and notes in the plan what happens to its backups.
 func (b bucketPlanner) keeps(ctx context.Context, e earlierBucket, isFormer bool) bool {
-	where, version := describeBucket(e.Destination), b.steading().Chart.Version
-	if older(version, firstChartWithEarlierDestinations) {
-		e.outcome, e.err = rejected, errors.New("version "+version+" reads only one bucket")
-		isFormer = true
-	}
+	where := describeBucket(e.Destination)
 	switch failed := e.outcome == rejected || e.outcome == unreachable; {
 	// Keeping a bucket that does not work would make every restore fail.
 	case failed && (isFormer || e.credential == nil && b.changes()):
@@ -143,7 +136,7 @@ func (b bucketPlanner) write(kept []earlierBucket) error {
 		}
 		return nil
 	})
-	if err != nil || !changed || len(earlier) > 0 || older(b.steading().Chart.Version, firstChartWithEarlierDestinations) {
+	if err != nil || !changed || len(earlier) > 0 {
 		return err
 	}
 	// Only an explicit empty list replaces a list that was not written by the chart.

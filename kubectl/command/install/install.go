@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -128,6 +129,9 @@ func (o *Install) Run(ctx context.Context) error {
 	if err := present(o.Out, append(o.facts(p), doubts...), steps); err != nil {
 		return err
 	}
+	if err := errors.Join(o.printRestarts(ctx, p), o.printClosingURLs(ctx, p)); err != nil {
+		return err
+	}
 	if len(steps) == 0 {
 		terminal.Say(o.Out, "The platform is already installed with these settings. Nothing was changed.")
 		if p.keys.unsaved && !o.DryRun {
@@ -188,6 +192,9 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if version := p.steading().Chart.Version; older(version, oldestChart) {
+		return nil, fmt.Errorf("this plugin cannot install version %s: pass --version with a current release, or use the plugin version %[1]s", version)
+	}
 	if err := p.edit(func(v *values) error { return o.chooseStore(ctx, v, p) }); err != nil {
 		return nil, err
 	}
@@ -204,6 +211,9 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	}
 	o.planStore(p)
 	o.warnOfPreviewRisks(p)
+	if err := o.noteFirstBackups(ctx, p); err != nil {
+		return nil, err
+	}
 	o.planKits(p)
 	p.planRoutes()
 	return p, p.edit(func(v *values) error {

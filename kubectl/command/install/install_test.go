@@ -21,7 +21,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/command/doctor"
 )
 
-const first = "install --zone dev.example.com --tenant acme"
+const (
+	firstWithDefaults = "install --zone dev.example.com --tenant acme"
+	first             = firstWithDefaults + " --object-store=false"
+)
 
 func file(t *testing.T, text string) string {
 	t.Helper()
@@ -60,7 +63,7 @@ func (a answers) values(t *testing.T, line string) string {
 func installed(t *testing.T) answers {
 	t.Helper()
 	return k3s.with(answers{
-		ourRelease:     revision{version: "0.5.0", values: k3s.values(t, first), tested: true}.list(t),
+		ourRelease:     revision{version: "0.9.0", values: k3s.values(t, first), tested: true}.list(t),
 		itsCrossplane:  revision{version: crossplaneChart.Version, brought: true}.list(t),
 		itsCertManager: revision{version: certManagerChart.Version, brought: true}.list(t),
 		anyCrossplane:  "items: [{}]",
@@ -72,7 +75,7 @@ func installed(t *testing.T) answers {
 func TestThePlanForANewServerInstallsAllComponents(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
 		"*.dev.example.com must point to IngressClass traefik, which is at 203.0.113.10", "uses Let's Encrypt", "off: pass --bucket", "--builds",
-		"1. Install crossplane 2.4.3", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
+		"1. Install crossplane 2.4.3", "2. Install cert-manager", "3. Install steading 0.9.0 from oci://ghcr.io/steading-dev/charts/steading",
 		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and all running environments up to 15Gi in total", "5. Run a smoke test",
 		"did not check the images", "!error")
 	k3s.want(t, first+" --print tenant", "access: Team", "!backup", "!status")
@@ -85,12 +88,14 @@ certificates: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory", 
 login:
   url: https://login.dev.example.com
   ingressClassName: traefik
+  inheritAnnotations: true
   tlsSecretName: steading-login-tls
   apiServer: {url: "https://kubernetes.dev.example.com:6443", serverName: kubernetes}
 runtimes: {function-steading: &one {replicas: 1}, provider-backup: *one, provider-engine: *one, provider-forgejo: *one, provider-runtime: *one}
 settings:
   runtime:
     allowedImages: [docker.io, ghcr.io, mcr.microsoft.com, quay.io]
+    keepUsageEvents: 90d
     certificates: {issuerRef: {name: steading}, challenge: HTTP01}
     platformCluster: {exposure: {zone: dev.example.com, ingress: {addresses: [203.0.113.10], className: traefik, wildcardRecord: true}}}
 `), &want))
@@ -148,13 +153,13 @@ func TestSecondRunCompletesTheRemainingSteps(t *testing.T) {
 
 	at.want(t, first+" --yes", "Nothing was changed")
 	at.want(t, "install", "Nothing was changed")
-	with(revision{version: "0.5.0", values: values}).want(t, "install --dry-run", "1. Run a smoke test")
-	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "unfinished Helm operation")
-	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Update steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
-	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install", "Nothing was changed")
-	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install --dry-run --version 0.5.0", "1. Downgrade steading from 0.6.0 to 0.5.0", "Warning: the earlier version")
+	with(revision{version: "0.9.0", values: values}).want(t, "install --dry-run", "1. Run a smoke test")
+	with(revision{version: "0.9.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.9.0", "unfinished Helm operation")
+	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Update steading from 0.4.0 to 0.9.0", "2. Run a smoke test")
+	with(revision{version: "0.9.5", values: values, tested: true}).want(t, "install", "Nothing was changed")
+	with(revision{version: "0.9.5", values: values, tested: true}).want(t, "install --dry-run --version 0.9.0", "1. Downgrade steading from 0.9.5 to 0.9.0", "Warning: the earlier version")
 
-	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "Give the tenant acme a backup each night")
+	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "acme start to be backed up each night")
 	at.with(answers{secretList: "items: [{metadata: {name: backup-keys}}]"}).want(t, bucket, "!backup-keys")
 	byHand := at.with(answers{backupConfigs: "items: [{spec: {keysSecretRef: {name: theirs}, destination: {bucket: old}}}]", secretList: "items: [{metadata: {name: theirs}}]"})
 	byHand.want(t, "install", "to the bucket old", "Nothing was changed")
@@ -236,8 +241,8 @@ func TestConflictsAreReportedBeforeAnyChange(t *testing.T) {
 func TestUninstallPlansOnlySteadingsObjects(t *testing.T) {
 	const providers, line = "/apis/pkg.crossplane.io/v1/providers", "uninstall --dry-run"
 	at := installed(t).with(answers{
-		"/apis/pkg.crossplane.io/v1/functions": "items: [{spec: {package: 'r.io/s/function-steading:v0.5.0'}}]",
-		providers:                              "items: [{spec: {package: 'r.io/s/provider-backup:v0.5.0'}}]",
+		"/apis/pkg.crossplane.io/v1/functions": "items: [{spec: {package: 'r.io/s/function-steading:v0.9.0'}}]",
+		providers:                              "items: [{spec: {package: 'r.io/s/provider-backup:v0.9.0'}}]",
 		backupConfigs:                          "items: [{spec: {keysSecretRef: {name: keys}}}]",
 		secretList:                             "items: [{metadata: {name: keys}}]",
 	})
@@ -290,4 +295,8 @@ func TestThePrerequisitesHaveTheirTestedVersions(t *testing.T) {
 	if !strings.Contains(string(module), "cert-manager/cert-manager "+minor) || !strings.HasPrefix(crossplaneChart.Version, doctor.Crossplane.Newest+".") {
 		t.Errorf("install brings cert-manager %s and Crossplane %s, and the tests run others", certManagerChart.Version, crossplaneChart.Version)
 	}
+}
+
+func TestAnOldVersionIsRefused(t *testing.T) {
+	k3s.want(t, first+" --dry-run --version 0.8.0", "error: this plugin cannot install version 0.8.0")
 }

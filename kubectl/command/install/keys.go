@@ -6,14 +6,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/internal/yamlstream"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
@@ -52,21 +51,18 @@ func readSavedSecrets(name string) (saved savedSecrets, _ error) {
 	if name == "" {
 		return saved, nil
 	}
-	text, err := os.ReadFile(name) //nolint:gosec // The user chooses the path.
+	text, err := textfile.Read(name)
 	if err != nil {
 		return saved, fmt.Errorf("cannot read the --backup-keys file: %w", err)
 	}
 	// Do not wrap the parser's errors: they could quote a key.
 	invalid := fmt.Errorf("%s does not contain a Secret: pass the file that install or uninstall saved", name)
-	for documents := yamlstream.Documents(text); ; {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		s := &corev1.Secret{}
+	secrets, err := yamlstream.Decode[*corev1.Secret](text)
+	if err != nil {
+		return saved, invalid
+	}
+	for _, s := range secrets {
 		switch {
-		case err != nil, yaml.Unmarshal(document, s) != nil:
-			return saved, invalid
 		case s.Annotations[annotationNotKeys] != "":
 			saved.others = append(saved.others, copySecret(s))
 		case saved.keys == nil && len(s.Data) > 0:

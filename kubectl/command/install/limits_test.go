@@ -2,7 +2,7 @@ package install
 
 import "testing"
 
-const withLimits = first + " --version 0.9.0"
+const withLimits = firstWithDefaults + " --version 0.9.0"
 
 func TestNewInstallationLimitsItsGrowth(t *testing.T) {
 	k3s.want(t, withLimits+" --print values", "enforceSize: true", "minFreePercent: 20", "keepUsageEvents: 90d")
@@ -12,7 +12,6 @@ func TestNewInstallationLimitsItsGrowth(t *testing.T) {
 
 	limited := installedWithStore(t, withLimits)
 	limited.want(t, withLimits+" --print values", "enforceSize: true", "minFreePercent: 20", "keepUsageEvents: 90d")
-	limited.want(t, withStore+" --print values", "!enforceSize", "minFreePercent: 20")
 }
 
 func TestPlatformWithEarlierDataGetsNoLimits(t *testing.T) {
@@ -20,7 +19,7 @@ func TestPlatformWithEarlierDataGetsNoLimits(t *testing.T) {
 		cluster answers
 		flags   string
 	}{
-		"Upgrade":    {installedWithStore(t, withStore), ""},
+		"Upgrade":    {installedWithEarlierStore(t, withStore), ""},
 		"KeptVolume": {storeVolumeIn("Released", "Retain"), ""},
 		"SavedKeys":  {nil, " --backup-keys " + keysFile(t)},
 	} {

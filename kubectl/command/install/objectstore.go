@@ -14,9 +14,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/command/doctor"
 )
 
-// firstChartWithStore is the lowest version of Steading's chart that accepts the value objectStore.
-const firstChartWithStore = "0.8.0-0"
-
 // storeValues are the chart values of the built-in object store.
 type storeValues struct {
 	Enabled          *bool                      `json:"enabled,omitempty"`
@@ -34,17 +31,16 @@ type storeValues struct {
 
 func (s storeValues) on() bool { return s.Enabled != nil && *s.Enabled }
 
-// chooseStore enables or disables the object store in the values for the given chart version. Only a new platform gets it by default.
+// chooseStore enables or disables the object store in the values. Only a new platform gets it by default.
 func (o *Install) chooseStore(ctx context.Context, v *values, p *plan) error {
-	at, version := p.at, p.steading().Chart.Version
-	s, asked, supported := &v.ObjectStore, o.Backups.ObjectStore, !older(version, firstChartWithStore)
+	at, s, asked := p.at, &v.ObjectStore, o.Backups.ObjectStore
 	wasOn := s.on()
 	switch {
 	case asked != nil && *asked != wasOn:
 		s.Enabled = asked
 	case asked == nil && !wasOn && p.given.ObjectStore.Enabled == nil && at.steading.Failed() && at.backups.ObjectStore != nil:
 		s.Enabled = new(true) // The failed run has started the store, which may have received backups since.
-	case asked != nil, s.Enabled != nil, !supported, !p.needsDefaults, v.Settings.Backup.on(), at.backups.on():
+	case asked != nil, s.Enabled != nil, !p.needsDefaults, v.Settings.Backup.on(), at.backups.on():
 	case s.StorageClassName != "" || doctor.ProvisionsVolumes(ctx, o.Caller):
 		s.Enabled = new(true)
 	}
@@ -53,8 +49,6 @@ func (o *Install) chooseStore(ctx context.Context, v *values, p *plan) error {
 		return errors.New("without the object store, backups need a bucket: pass --bucket https://SERVER/BUCKET")
 	case !s.on():
 		return nil
-	case !supported:
-		return errors.New("version " + version + " has no object store: pass --bucket, and a --values file with \"objectStore: null\"")
 	}
 	if s.URL == "" && (!wasOn || p.needsDefaults) {
 		placeStore(v)

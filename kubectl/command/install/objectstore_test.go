@@ -1,6 +1,7 @@
 package install
 
 import (
+	"regexp"
 	"testing"
 
 	"helm.sh/helm/v3/pkg/release"
@@ -10,7 +11,7 @@ import (
 )
 
 const (
-	withStore  = first + " --version 0.8.0"
+	withStore  = firstWithDefaults + " --version 0.9.0"
 	volumeList = "/api/v1/persistentvolumes"
 
 	storeClaimList      = "/api/v1/namespaces/steading-system/persistentvolumeclaims"
@@ -21,13 +22,20 @@ const (
 func installedWithStore(t *testing.T, line string) answers {
 	t.Helper()
 	return installed(t).with(answers{
-		ourRelease:    revision{version: "0.8.0", values: k3s.values(t, line), tested: true}.list(t),
+		ourRelease:    revision{version: "0.9.0", values: k3s.values(t, line), tested: true}.list(t),
 		backupConfigs: "items: [{spec: {keysSecretRef: {name: backup-keys}, objectStore: {bucket: backups}}}]",
 		secretList:    "items: [{metadata: {name: backup-keys}}, {metadata: {name: steading-store}}]",
 
 		storeClaimList:      storeClaim(""),
 		storeDeploymentList: "items: [{}]",
 	})
+}
+
+// installedWithEarlierStore is like installedWithStore, for v0.8.0, whose values have no limits and no inherited annotations.
+func installedWithEarlierStore(t *testing.T, line string) answers {
+	t.Helper()
+	values := regexp.MustCompile(`(?m)^ *(enforceSize|minFreePercent|keepUsageEvents|inheritAnnotations):.*\n`).ReplaceAllString(k3s.values(t, line), "")
+	return installedWithStore(t, line).with(answers{ourRelease: revision{version: "0.8.0", values: values, tested: true}.list(t)})
 }
 
 // storeClaim returns a list with the object store's claim, which has the given metadata.
@@ -53,8 +61,8 @@ func storeVolumeIn(phase, policy string) answers {
 func TestNewPlatformGetsTheObjectStore(t *testing.T) {
 	k3s.want(t, withStore+" --dry-run", "does not survive the loss of the cluster", "Create the Secret backup-keys", "Create the Secret steading-store",
 		"a backup each night", "Wait for the object store", "!error")
-	k3s.want(t, withStore+" --print values", "objectStore: clusterIssuer: steading enabled: true ingressClassName: traefik url: https://store.dev.example.com")
-	k3s.want(t, "install --version 0.8.0-rc.1 --print values", "objectStore: enabled: true packages:")
+	k3s.want(t, withStore+" --print values", "objectStore: clusterIssuer: steading enabled: true", "url: https://store.dev.example.com")
+	k3s.want(t, "install --version 0.9.0-rc.1 --print values", "objectStore: enabled: true", "!url: https://store")
 	k3s.with(newEKS).want(t, withStore+" --print values -f "+file(t, "objectStore: {storageClassName: own}"), "enabled: true")
 	installedWithStore(t, withStore).want(t, withStore, "Nothing was changed")
 }
@@ -72,7 +80,6 @@ func TestObjectStoreStaysOff(t *testing.T) {
 		"NoDefaultClass":       {answers{storageList: "items: [{metadata: {name: other}}]"}, ""},
 		"NoDriver":             {newEKS, ""},
 		"Upgrade":              {installed(t), ""},
-		"EarlierChart":         {nil, "--version 0.7.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k3s.with(tc.cluster).want(t, withStore+" --print values "+tc.flags, "install: true", "!enabled: true", "!store.dev")
@@ -91,9 +98,8 @@ func TestLaterFlagsChangeTheObjectStore(t *testing.T) {
 	at.want(t, "install --print values --https wildcard", "!clusterIssuer")
 	at.want(t, "install --object-store=false", "error: ", "pass --bucket")
 	at.want(t, "install --print values --object-store=false"+bucket, "enabled: false")
-	at.want(t, "install --version 0.7.0", "error: version 0.7.0 has no object store")
-	installedWithStore(t, "install --version 0.8.0").want(t, first+" --print values", "url: https://store.dev.example.com")
-	installed(t).want(t, "install --dry-run --version 0.8.0 --object-store", "Create the Secret steading-store", "Give the tenant acme a backup each night")
+	installedWithStore(t, "install --version 0.9.0").want(t, firstWithDefaults+" --print values", "url: https://store.dev.example.com")
+	installed(t).want(t, "install --dry-run --version 0.9.0 --object-store", "Create the Secret steading-store")
 }
 
 func TestStoreVolumeOutlivesTheInstallation(t *testing.T) {
@@ -119,11 +125,11 @@ func TestStoreSizeFollowsTheLiveClaim(t *testing.T) {
 	at.want(t, "install -f "+file(t, "objectStore: {storageClassName: fast}"), "error: ", "cannot be changed")
 
 	larger := k3s.values(t, withStore+" -f "+file(t, "objectStore: {size: 500Gi}"))
-	at.with(answers{ourRelease: revision{version: "0.8.0", values: larger, status: release.StatusFailed}.list(t)}).want(t, "install --print values", "size: 50Gi")
+	at.with(answers{ourRelease: revision{version: "0.9.0", values: larger, status: release.StatusFailed}.list(t)}).want(t, "install --print values", "size: 50Gi")
 }
 
 func TestDeletedStoreClaimIsCreatedAgain(t *testing.T) {
-	const apply = "Apply steading 0.8.0 again"
+	const apply = "Apply steading 0.9.0 again"
 	at := installedWithStore(t, withStore)
 	deleted := at.with(answers{storeClaimList: "items: []"})
 	deleted.want(t, "install --dry-run", "the backups in it are lost", apply)

@@ -12,7 +12,7 @@ import (
 // nodeDiskProvisioners create each volume as a directory on the node's own disk.
 var nodeDiskProvisioners = []string{"rancher.io/local-path", "microk8s.io/hostpath", "k8s.io/minikube-hostpath", "docker.io/hostpath", "openebs.io/local"}
 
-// warnOfPreviewRisks warns if the previews of a new tenant can fill the object store's disk, or if built images may become public.
+// warnOfPreviewRisks warns if the previews of a new tenant can fill the object store's disk, or if the pushes of built images may be refused.
 func (o *Install) warnOfPreviewRisks(p *plan) {
 	has := p.at.tenant(o.Team.Name)
 	if store := p.values.ObjectStore; o.Team.Name != "" && has == nil && store.on() && p.at.sharesDiskWithEnvironments(store.StorageClassName) {
@@ -23,7 +23,7 @@ func (o *Install) warnOfPreviewRisks(p *plan) {
 	if has != nil && has.Spec.Registry != nil {
 		prefix = cmp.Or(prefix, has.Spec.Registry.Prefix)
 	}
-	if build.OnDockerHub(prefix) {
+	if marked := has != nil && has.Spec.Registry != nil && has.Spec.Registry.Public; !marked && build.OnDockerHub(prefix) {
 		p.warn("Registry", build.PublicByDefault)
 	}
 }

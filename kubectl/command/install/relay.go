@@ -107,9 +107,6 @@ func (r *relays) start(ctx context.Context, address string) error {
 // agentImage returns the image of the agent in the planned release.
 func (r *relays) agentImage(ctx context.Context) (string, error) {
 	ours := r.plan.steading()
-	if older(ours.Chart.Version, firstChartWithEarlierDestinations) {
-		return "", errors.New("the images of version " + ours.Chart.Version + " do not support this test")
-	}
 	manifests, err := r.Helm.Render(ctx, *ours, r.plan.at.kubernetes)
 	if err != nil {
 		return "", err

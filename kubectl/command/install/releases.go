@@ -72,6 +72,9 @@ func (s *Source) choose(v *values, at *cluster) error {
 	return s.useCredential(v, registryOf(v, at.steading))
 }
 
+// oldestChart is the lowest version of Steading's chart that accepts all values that install writes.
+const oldestChart = "0.9.0-0"
+
 // chart returns the location and version of Steading's chart.
 func (s *Source) chart(ctx context.Context, h helm.CLI, v *values, installed helm.Revision) (c helm.Chart, err error) {
 	registry := registryOf(v, installed)

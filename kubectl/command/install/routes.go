@@ -1,17 +1,8 @@
 package install
 
-// firstChartWithInheritAnnotations is the lowest version of Steading's chart that accepts the values login.inheritAnnotations and
-// objectStore.inheritAnnotations.
-const firstChartWithInheritAnnotations = "0.9.0-0"
-
 // inheritAnnotations gives each route that this run creates all annotations of the environments' routes, unless the values decide
 // otherwise. An existing route does not get them, because an IP allowlist could lock out CI and Contexts.
 func (p *plan) inheritAnnotations(v *values) {
-	if older(p.steading().Chart.Version, firstChartWithInheritAnnotations) { // The chart's schema would reject the values.
-		v.Login.InheritAnnotations = nil
-		v.ObjectStore.InheritAnnotations = nil
-		return
-	}
 	if v.Login.URL != "" && !p.hadRoute.login && v.Login.InheritAnnotations == nil {
 		v.Login.InheritAnnotations = new(true)
 	}

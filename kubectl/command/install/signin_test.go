@@ -5,7 +5,7 @@ import "testing"
 func TestMCPIsEnabledOnlyOnRequest(t *testing.T) {
 	with := func(login string) answers {
 		values := `{packages: {install: true}, login: {url: "https://sso.example.com", apiServer: {url: "https://k8s.example.com"}` + login + `}}`
-		return installed(t).with(answers{ourRelease: revision{version: "0.5.0", values: values, tested: true}.list(t)})
+		return installed(t).with(answers{ourRelease: revision{version: "0.9.0", values: values, tested: true}.list(t)})
 	}
 	const show = "install --print values "
 	off, on := with(""), with(", mcp: true")
@@ -20,7 +20,7 @@ func TestMCPIsEnabledOnlyOnRequest(t *testing.T) {
 func TestALaterRunChangesTheSignIn(t *testing.T) {
 	with := func(login string) answers {
 		values := `{packages: {install: true}, login: {url: "https://sso.example.com", clientID: c, clientSecretName: s, usernameClaim: email, ` + login + `}}`
-		return installed(t).with(answers{ourRelease: revision{version: "0.5.0", values: values, tested: true}.list(t)})
+		return installed(t).with(answers{ourRelease: revision{version: "0.9.0", values: values, tested: true}.list(t)})
 	}
 	const show = "install --print values "
 	guessed := with("issuer: i, scopes: [email, profile, offline_access]")

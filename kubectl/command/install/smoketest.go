@@ -27,7 +27,7 @@ import (
 const (
 	// annotationTested is set on the Secret of a Helm revision that has passed the smoke test.
 	annotationTested = "steading.dev/proved"
-	// The smoke test has its own tenant, so that it uses no other tenant's quota and gets no final backup.
+	// The smoke test has its own tenant, so that it uses no other tenant's quota.
 	smokeTenant, smokeTenantName = "steadingproof", "The proof of kubectl steading install"
 	// The host name and the path at which the default runtime image serves requests.
 	smokeHost, smokePath = "mcp", "/mcp"
@@ -93,6 +93,7 @@ func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 			Size: steading.MustResources("500m", "512Mi", "4Gi"),
 		},
 	}
+	e.Annotations = map[string]string{names.AnnotationSkipFinalExport: "true"} // The environment has no data.
 	switch {
 	case s.PlatformCluster.Exposure == nil:
 		e.Spec.Expose.Enabled = new(false)
@@ -103,6 +104,8 @@ func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 			Services: []string{smokeHost}, Access: steading.AccessOwners,
 			Routes: []steading.Route{{Host: smokeHost, Path: smokePath, Access: steading.AccessPublic}},
 		}
+	default: // Sign-in does not work on this platform.
+		e.Spec.Expose.Access = steading.AccessPublic
 	}
 	return e
 }

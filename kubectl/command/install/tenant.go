@@ -89,21 +89,13 @@ func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
 			Expose:       &steading.ExposePolicy{Access: steading.AccessTeam},
 		},
 	}
-	if v.Settings.Backup.on() || at.backups.on() || v.ObjectStore.on() {
-		spec.Backup = nightlyBackups()
-	}
 	t.addTo(&spec, v)
 	return spec
 }
 
-// firstTenant returns the Tenant to create. A Tenant that exists, or that returns to the backups of an earlier installation, does not get
-// spec.backup.keepObsolete, because that field deletes data.
+// firstTenant returns the Tenant to create.
 func (o *Install) firstTenant(v *values, at *cluster) *tenantManifest {
-	spec := o.Team.firstSpec(v, at)
-	if spec.Backup != nil && at.tenant(o.Team.Name) == nil && at.keptVolume() == nil && o.Backups.KeysFile == "" {
-		spec.Backup.KeepObsolete = "30d"
-	}
-	return newTenant(o.Team.Name, spec)
+	return newTenant(o.Team.Name, o.Team.firstSpec(v, at))
 }
 
 func (t Team) addTo(spec *steading.TenantSpec, v *values) {
@@ -138,41 +130,29 @@ func withSubjects(all []steading.Subject, people []string, prefix string) []stea
 	return all
 }
 
-// tenantSteps returns the steps that create or update the named tenant. With --bucket or --object-store, they also enable backups for
-// tenants that have none.
+// tenantSteps returns the steps that create or update the named tenant.
 func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
-	for _, has := range at.tenants {
+	if o.Team.Name == "" {
+		return steps, nil
+	}
+	if has := at.tenant(o.Team.Name); has != nil {
 		want := has.DeepCopy()
-		var gains []string
-		if has.Name == o.Team.Name {
-			o.Team.addTo(&want.Spec, v)
-		}
-		if !equality.Semantic.DeepEqual(has.Spec, want.Spec) {
-			gains = append(gains, "the settings from the flags")
-		}
-		if o.Backups.requested() && want.Spec.Backup == nil && has.Name != smokeTenant {
-			want.Spec.Backup = nightlyBackups()
-			gains = append(gains, backupsText)
-		}
-		if len(gains) == 0 {
-			continue
-		}
-		patch, err := tenantPatch(&has, want)
+		o.Team.addTo(&want.Spec, v)
+		patch, err := tenantPatch(has, want)
 		if err != nil {
 			return nil, err
 		}
-		steps = append(steps, step{"Give the tenant " + has.Name + " " + strings.Join(gains, ", and "), func(ctx context.Context) error {
-			return o.Caller.Patch(ctx, client.RefOf(want), patch)
-		}})
-	}
-	if o.Team.Name == "" {
-		return steps, nil
+		if !equality.Semantic.DeepEqual(has.Spec, want.Spec) {
+			steps = append(steps, step{"Give the tenant " + has.Name + " the settings from the flags", func(ctx context.Context) error {
+				return o.Caller.Patch(ctx, client.RefOf(want), patch)
+			}})
+		}
 	}
 	first := o.firstTenant(v, at)
 	create := func(ctx context.Context) error { return createTenant(ctx, o.Caller, o.progress, first) }
 	switch has := at.tenant(o.Team.Name); {
 	case has == nil:
-		steps = append(steps, step{describeTenant(first), create})
+		steps = append(steps, step{describeTenant(first, hasBackupStorage(v, at)), create})
 	case has.DeletionTimestamp == nil && has.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue: // An earlier run was interrupted, so resume its wait.
 		steps = append(steps, step{"Wait until the tenant " + has.Name + " is ready", create})
 	}
@@ -233,15 +213,13 @@ func (at *cluster) tenant(name string) *steading.Tenant {
 	return nil
 }
 
-const backupsText = "a backup each night and before each deletion"
-
-func describeTenant(t *tenantManifest) string {
+func describeTenant(t *tenantManifest, backedUp bool) string {
 	each, all := t.Spec.Quota.PerEnvironment, t.Spec.Quota.Total
 	text := fmt.Sprintf("Create the tenant %s. An environment gets up to %s CPU and %s, and all running environments up to %s in total. "+
 		"The tenant may have up to %d environments, including stopped ones and previews, with %s of storage in total. Their URLs require sign-in",
 		t.Metadata.Name, &each.CPU, &each.Memory, &all.Memory, *t.Spec.Quota.MaxEnvironments, &all.Storage)
-	if t.Spec.Backup != nil {
-		text += ". Environments get " + backupsText
+	if backedUp {
+		text += ". Environments get a backup each night and before each deletion"
 	}
 	return text
 }

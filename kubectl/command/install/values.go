@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"os"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"sigs.k8s.io/yaml"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // values holds the chart values that install sets or reads. All other values are passed through unchanged.
@@ -63,7 +63,7 @@ func mergeFiles(all []byte, files ...string) ([]byte, error) {
 // readValueFiles returns the values in each file as a JSON object. It reads each file only once, because a file may be a pipe.
 func readValueFiles(files []string) (patches [][]byte, _ error) {
 	for _, file := range files {
-		text, err := os.ReadFile(file) //nolint:gosec // The user chooses the path.
+		text, err := textfile.Read(file)
 		if err == nil {
 			text, err = yaml.YAMLToJSON(text)
 		}

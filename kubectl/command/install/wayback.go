@@ -24,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/crossplanechart"
 	"github.com/steading-dev/steading/internal/shellword"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -60,7 +61,7 @@ func savedByUninstall(file string) bool {
 	if err != nil || !info.Mode().IsRegular() { // A pipe can be read only once.
 		return false
 	}
-	text, _ := os.ReadFile(file) //nolint:gosec // The user chooses the path, and mergeFiles reports an error.
+	text, _ := textfile.Read(file) // mergeFiles reports an error.
 	return bytes.HasPrefix(text, []byte(savedValuesHeader))
 }
 

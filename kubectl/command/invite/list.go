@@ -42,9 +42,6 @@ func (o *List) Run(ctx context.Context) error {
 	if a == nil {
 		return errNoAccount(user)
 	}
-	if credentialcheck.Accepts(a, "", time.Now()) {
-		terminal.Say(o.Err, "A session from before v0.6.0 is listed only after its next use.")
-	}
 	return o.print(sessionRows(a, time.Now()), user+" has no sessions.")
 }
 

@@ -195,7 +195,7 @@ func TestSessionsAreListedAndRevoked(t *testing.T) {
 		t.Errorf("the status is %+v", a.Status)
 	}
 	o.want("--sign-out --all", true, "login:ada needs a new link")
-	if a := o.account("ada"); credentialcheck.Accepts(a, "PHONE", time.Now()) || credentialcheck.Accepts(a, before, time.Now()) || credentialcheck.Accepts(a, "", time.Now()) {
+	if a := o.account("ada"); credentialcheck.Accepts(a, "PHONE", time.Now()) || credentialcheck.Accepts(a, before, time.Now()) {
 		t.Errorf("the status is %+v", a.Status)
 	}
 	o.want("ada --replace", true, "The user's earlier invitation was revoked")

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/retry"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -61,8 +60,6 @@ func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 	user := a.Spec.User
 	err := retry.RetryOnConflict(credentialcheck.Retry(), func() error { return o.revoke(ctx, a.Name) })
 	switch {
-	case kerrors.IsBadRequest(err): // An older platform rejects the unknown field status.epoch.
-		return fmt.Errorf("cannot revoke the sessions of %s: --sign-out needs a platform of v0.6.0 or later, so use --replace: %w", user, err)
 	case err != nil:
 		return fmt.Errorf("cannot revoke the sessions of %s: %w", user, err)
 	case o.Session != "":

@@ -6,14 +6,18 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/draft"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/backups"
@@ -32,6 +36,8 @@ type Clone struct {
 	On      string
 	Key     backups.Key
 	Consent backups.Consent
+	// Limit is the maximum duration of the whole command. Zero means that only the wait for each copy is limited, by Timeout.
+	Limit time.Duration
 }
 
 // Run creates the copies, and waits until they run with their data.
@@ -42,6 +48,8 @@ func (o *Clone) Run(ctx context.Context) error {
 	case o.Format != "" && len(o.Copies) > 1:
 		return terminal.UsageError("-o can print only one manifest: specify only one new environment, or omit -o")
 	}
+	ctx, cancel := client.WithTimeout(ctx, o.Limit)
+	defer cancel()
 	source, err := o.Caller.BackupSource(ctx, o.Source)
 	if err != nil {
 		return err
@@ -50,7 +58,13 @@ func (o *Clone) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := o.checkTarget(ctx, source.Namespace, free[0]); err != nil {
+		return err
+	}
 	first, err := o.Caller.Clone(ctx, source, free[0], client.CloneOptions{Export: o.From, Progress: o.Err})
+	if errors.Is(err, client.ErrTimeout) {
+		return fmt.Errorf("%w after %s, and no copy was created: when the backup is complete, repeat the command with --from", err, o.Limit)
+	}
 	if err != nil {
 		return err
 	}
@@ -100,6 +114,28 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 	return free, nil
 }
 
+// targetRefusals are the reasons for which admission rejects a context, regardless of the environment's spec.
+var targetRefusals = []xpv2.ConditionReason{
+	steading.ReasonUnknownContext, steading.ReasonContextNotRunning, steading.ReasonContextFull, steading.ReasonPlatformDenied,
+}
+
+// checkTarget returns an error if the context of --on accepts no environment, before a backup or a claim is created.
+func (o *Clone) checkTarget(ctx context.Context, namespace, name string) error {
+	if o.On == "" || o.IsDryRun() {
+		return nil
+	}
+	e := &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		// Admission places only an environment that has a version.
+		Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1", ContextRef: &steading.ContextReference{Name: o.On}},
+	}
+	plan, err := draft.Evaluate(ctx, o.Caller, e, client.ProviderTimeout)
+	if slices.Contains(targetRefusals, xpv2.ConditionReason(plan.Verdict.Reason)) {
+		return fmt.Errorf("cannot create a copy on %s: %s", o.On, plan.Verdict.Message)
+	}
+	return err
+}
+
 // create creates all copies before it waits for the first, so that they are restored concurrently.
 func (o *Clone) create(ctx context.Context, template *steading.Environment, names []string) (err error) {
 	var copies []*steading.Environment
@@ -123,21 +159,29 @@ func (o *Clone) create(ctx context.Context, template *steading.Environment, name
 	return err
 }
 
-// awaitData waits until a copy is running, and prints the message of its Restored condition, which may name a safety copy.
+// awaitData waits until a copy is running, and prints the message of its Restored condition, which may name a safety copy. It fails if
+// the copy has not received all data.
 func (o *Clone) awaitData(ctx context.Context, e *steading.Environment) error {
 	var result string
+	var missingData error
+	var placed bool
 	filled := func(c *trace.Chain) bool {
 		now, ok := c.Claim.(*steading.Environment)
 		if !ok {
 			return false
 		}
+		if !placed && now.Status.Context != nil {
+			placed = true
+			o.Caller.AnnouncePlacement(ctx, o.Err, now)
+		}
 		restored := now.Status.GetCondition(steading.ConditionRestored)
 		result = restored.Message
+		missingData = datagaps.Failure(now, now.Spec.From, datagaps.Of(now))
 		return c.State.Urgency() == 0 && restored.Status == corev1.ConditionTrue
 	}
 	err := o.Await(ctx, e, filled, func(c *trace.Chain) bool { return c.Failed() || c.BundleRefused() })
-	if err == nil && result != "" {
+	if err == nil && missingData == nil && result != "" {
 		terminal.Say(o.Err, e.Name+": "+result)
 	}
-	return err
+	return errors.Join(err, missingData)
 }

@@ -29,9 +29,9 @@ spec:
     image: node:22
     command: [npm, --silent, start]
     ports: [{name: web, port: 80}, {name: api, port: 8080}]
-    env: [{name: A, value: "b=c,d"}, {name: B, value: '"as written" '}]
+    env: [{name: A, value: "b=c,d"}]
     workingDir: /data/shop
-    envFrom: [{kind: Secret, name: keys}]
+    envFrom: [{kind: Secret, name: keys}, {kind: Secret, name: shop.compose-runtime}]
     home: {size: 3Gi, path: /data}
 `
 
@@ -45,6 +45,10 @@ func TestCreateWritesAManifestWithoutACluster(t *testing.T) {
 		--repository https://example.com/shop --ref main --stop-after-idle 2h --expire-after 14d --image node:22 --port 80,api=8080
 		--class gpu --access signedin --wake=false --allow 10.0.8.7/32:443,fd00::/8 --repository-secret git --hours 8:30-9
 		--workdir /data/shop -e A=b=c,d --env-file variables --env-from secret/keys --home-size 3Gi --home-path /data -- npm --silent start`)
+	note, out, _ := strings.Cut(out, "\n")
+	if !strings.HasSuffix(note, "kubectl create secret generic shop.compose-runtime -n tenant-acme --from-env-file variables") {
+		t.Errorf("the first line is %q", note)
+	}
 	want, _ := manifest.Read(strings.NewReader(shop))
 	got, err := manifest.Read(strings.NewReader(out))
 	if diff := cmp.Diff(want, got); err != nil || diff != "" || strings.Contains(out, "{}") {

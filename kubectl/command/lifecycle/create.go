@@ -35,12 +35,16 @@ func (o *Create) Run(ctx context.Context) error {
 	if err := o.Settings.Apply(e); err != nil {
 		return err
 	}
+	if err := o.storeVariables(ctx, e); err != nil {
+		return err
+	}
 	if err := o.Submit(ctx, e); err != nil {
 		return err
 	}
 	if err := o.Report(e, "created"); err != nil {
 		return err
 	}
+	o.UntilListening = true
 	notKept, seen := "", e
 	err = o.Await(ctx, e, func(c *trace.Chain) bool {
 		notKept = c.NotKept()
@@ -55,10 +59,10 @@ func (o *Create) Run(ctx context.Context) error {
 	if notKept != "" {
 		terminal.Say(o.Err, "Note: "+notKept)
 	}
-	for _, a := range trace.Addresses(seen) {
+	for _, a := range seen.Status.Addresses {
 		terminal.Say(o.Err, "Address: "+a.URL+" ("+trace.Audience(seen.Spec.People, a)+")")
 	}
-	if len(trace.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
+	if len(seen.Status.Addresses) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
 		terminal.Say(o.Err, "The environment's URL is not ready yet. It will "+comingAudience(seen)+". To see the URL, run kubectl steading status "+client.NameOf(e))
 	}
 	return nil

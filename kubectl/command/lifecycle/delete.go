@@ -10,15 +10,16 @@ import (
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/display"
-	"github.com/steading-dev/steading/internal/client/gitops"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/cli/traceprint"
@@ -37,7 +38,12 @@ type Delete struct {
 	SkipBackup bool
 	// StopTimeout, if set, is how many seconds the containers may take to exit.
 	StopTimeout *int
+	// UID, if set, restricts the deletion to that environment. Run returns [ErrReplaced] if the name no longer refers to it.
+	UID types.UID
 }
+
+// ErrReplaced means that an environment was created, deleted or replaced after the caller had read its name. Nothing was deleted.
+var ErrReplaced = errors.New("the environment has just been replaced or deleted")
 
 // Run deletes the environments, and waits until they are gone. If any name cannot be resolved, it deletes none of them.
 func (o *Delete) Run(ctx context.Context) error {
@@ -62,8 +68,10 @@ func (o *Delete) Run(ctx context.Context) error {
 			return err
 		}
 	}
+	waiting, cancel := client.WithTimeout(ctx, o.Timeout) // All deletions share the timeout.
+	defer cancel()
 	for _, e := range all {
-		if err := o.awaitGone(ctx, e); err != nil {
+		if err := o.awaitGone(waiting, e); err != nil {
 			return err
 		}
 		if err := o.Report(e, "deleted"); err != nil {
@@ -84,6 +92,9 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 		return err
 	}
 	if err := o.Caller.DeleteEnvironment(ctx, e, client.DeleteOptions{SkipBackup: o.SkipBackup, DryRun: o.DryRun}); err != nil {
+		if _, now := o.find(ctx); errors.Is(now, ErrReplaced) { // The API server has enforced the UID.
+			return now
+		}
 		return err
 	}
 	if o.BacksUp(e) && !o.IsDryRun() {
@@ -161,6 +172,8 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
 	for _, name := range o.Names {
 		switch e, err := o.Caller.Environment(ctx, name); {
+		case o.UID != "" && (errors.As(err, new(*client.NotFoundError)) || err == nil && e.UID != o.UID):
+			return nil, ErrReplaced
 		case o.IgnoreNotFound && errors.As(err, new(*client.NotFoundError)):
 		case err != nil:
 			return nil, err

@@ -17,7 +17,7 @@ func DeleteCommand(c *client.Client) *cobra.Command {
 		Long: `Delete environments with their data, and wait until the deletion is complete.
 
 In a terminal, the command asks for confirmation. If any name is wrong, nothing is deleted.
-If the Tenant sets backup.keepDeleted, each environment gets a final backup first, which you can restore with the clone command.`,
+On a platform with backup storage, an environment gets a final backup first by default, which you can restore with the clone command.`,
 		Example: `  # Delete an environment
   kubectl steading delete web
 

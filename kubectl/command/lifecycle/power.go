@@ -10,8 +10,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/client/containerexec"
 	"github.com/steading-dev/steading/internal/client/power"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
@@ -60,6 +61,9 @@ func (o *Power) Run(ctx context.Context) error {
 	}
 	o.Caller.Announce(ctx, o.Err, e)
 	replaces := o.To.Restart || o.To.State == steading.StateStopped
+	if err := o.saveKeys(ctx, e, services, replaces); err != nil {
+		return fmt.Errorf("cannot %s %s: %w", verb, e.Name, err)
+	}
 	if replaces && len(e.Spec.Services) > 0 && e.Spec.State == steading.StateRunning && !o.Down {
 		terminal.Sayf(o.Err, "Note: unlike under docker compose, a %s discards the files that a service has written outside its volumes.", verb)
 	}
@@ -76,6 +80,20 @@ func (o *Power) Run(ctx context.Context) error {
 	default:
 		return o.Report(e, "unchanged")
 	}
+}
+
+// saveKeys returns an error if replacing the containers would discard keys that a Redis server cannot save. With a stop timeout of zero, it
+// prints a warning instead.
+func (o *Power) saveKeys(ctx context.Context, e *steading.Environment, services []string, replaces bool) error {
+	if !replaces || o.IsDryRun() {
+		return nil
+	}
+	err := containerexec.SaveKeys(ctx, o.Caller, e, services)
+	if unsaved, ok := errors.AsType[*containerexec.UnsavedError](err); ok && o.To.StopTimeout != nil && *o.To.StopTimeout == 0 {
+		terminal.Say(o.Err, "Warning: the stop discards recent changes: "+unsaved.Cause)
+		return nil
+	}
+	return err
 }
 
 // servicesOfFiles returns the environment's services that the compose files define. It returns nil, which selects the whole environment, if

@@ -74,6 +74,7 @@ func powerCommand(o *Power, cmd *cobra.Command) *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		o.Streams = cmdline.Streams(cmd)
 		o.Args = args
+		o.UntilListening = true
 		return o.Run(cmd.Context())
 	}
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Change spec.state even if GitOps manages it")

@@ -17,7 +17,9 @@ const endTimeout = 5 * time.Second
 
 // A Job holds the session of a CI job, which lasts as long as the CLI process. It writes neither a kubeconfig nor a session file.
 type Job struct {
-	Caller  *client.Client
+	Caller *client.Client
+	// Login is the URL of the login service.
+	Login   string
 	session *credential.Memory
 }
 
@@ -40,7 +42,7 @@ func BeginJob(ctx context.Context, link string, stderr io.Writer) (*Job, error) 
 	}
 	printWarning(stderr, answer)
 	session := credential.InMemory(login, answer)
-	j := &Job{Caller: client.SignedIn(platform, session.Grant), session: session}
+	j := &Job{Caller: client.SignedIn(platform, session.Grant), Login: login, session: session}
 	awaitRoles(ctx, j.Caller, answer.Tenants)
 	return j, nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/steading-dev/steading/gate/agentgrant"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/kubectl/cli/cmdline"
-	"github.com/steading-dev/steading/kubectl/cli/envfile"
 	"github.com/steading-dev/steading/kubectl/cli/specflags"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -71,7 +70,6 @@ With --print-token, the command instead prints a bearer token for the platform's
 				}
 			}
 			o.Version = cmd.Root().Version
-			envfile.Warn(cmd.ErrOrStderr(), s.VariableFiles...)
 			o.Template, err = templateOf(s)
 			if err != nil {
 				return err
@@ -99,6 +97,10 @@ func defaultFlags() specflags.Settings {
 
 // templateOf returns the base spec of the coding agent's environments.
 func templateOf(s specflags.Settings) (steading.EnvironmentSpec, error) {
+	if len(s.VariableFiles) > 0 {
+		return steading.EnvironmentSpec{}, terminal.UsageError("--env-file would put its values into claims, which every viewer can read: " +
+			"run kubectl create secret generic NAME --from-env-file FILE in the tenant's namespace, and pass --env-from secret/NAME")
+	}
 	s.Unexposed = s.Unexposed || s.Access == ""
 	e := &steading.Environment{Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime, Runtime: &steading.Runtime{}}}
 	err := s.Apply(e)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -141,11 +142,12 @@ func (o *Options) show(e *steading.Environment) error {
 		summary.Add("Problem", c.Message)
 	}
 	s.Block(terminal.Wrap, summary)
-	o.showRefusals(s, status, command)
+	o.showRefusals(s, e, command)
 	return s.Flush()
 }
 
-func (o *Options) showRefusals(s *terminal.Screen, status *steading.EgressStatus, command string) {
+func (o *Options) showRefusals(s *terminal.Screen, e *steading.Environment, command string) {
+	status := e.Status.Egress
 	if len(status.Refusals) == 0 {
 		s.Paragraph("No refusals. A refusal appears here within about a minute.")
 		return
@@ -160,12 +162,19 @@ func (o *Options) showRefusals(s *terminal.Screen, status *steading.EgressStatus
 		table.Add(host, strconv.FormatInt(r.Count, 10), s.Age(r.LastAt.Time)+" ago", cause)
 	}
 	s.Block(terminal.Wrap, table)
+	if slices.ContainsFunc(status.Refusals, func(r steading.RefusedHost) bool { return r.Reason == steading.RefusedPrivateAddress }) {
+		s.Paragraph("To allow a private host only through the proxy, add its address to its entry in spec.network.egress.hosts, as in \"at: [10.0.8.7/32]\":")
+		s.Block(unwrapped, terminal.Rows{{"kubectl edit environment " + e.Name + " -n " + e.Namespace}})
+	}
 	entries, beyondLimit := allowlist.EntriesFor(o.tenant, status.Refusals...)
 	if len(beyondLimit) > 0 {
 		s.Paragraph(trace.DescribeBeyondLimit(beyondLimit) + ".")
 	}
 	if len(entries) > 0 {
 		s.Paragraph("Programs in the environment chose these names, so allow only those that you trust. For a port other than 80 and 443, write HOST:PORT.")
-		s.Block(func(text string, _ int) []string { return []string{text} }, terminal.Rows{{command + " --allow-host " + strings.Join(entries, ",")}})
+		s.Block(unwrapped, terminal.Rows{{command + " --allow-host " + strings.Join(entries, ",")}})
 	}
 }
+
+// unwrapped keeps a command on one line, so that it can be copied.
+func unwrapped(text string, _ int) []string { return []string{text} }

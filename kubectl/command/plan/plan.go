@@ -41,6 +41,9 @@ func (o *Options) Run(ctx context.Context) error {
 		o.Settings.Tenant = o.Caller.TenantNetwork(ctx, e)
 	}
 	envfile.Warn(o.Err, o.Settings.VariableFiles...)
+	if _, err := o.Settings.FileVariables(); err != nil { // Only check the files: their variables do not affect admission.
+		return err
+	}
 	if err := o.Settings.Apply(e); err != nil {
 		return err
 	}

@@ -50,6 +50,7 @@ The command signs in with ` + login.Variable + `, and posts with FORGEJO_TOKEN, 
 			}
 			o.Job.Stops = o.Job.Stops || removes
 			o.Streams = cmdline.Streams(cmd)
+			o.StatesAccess = cmd.Flags().Changed("access")
 			o.Invitation = os.Getenv(login.Variable)
 			return o.Run(cmd.Context())
 		},
@@ -67,11 +68,12 @@ The command signs in with ` + login.Variable + `, and posts with FORGEJO_TOKEN, 
 	f.StringArrayVar(&o.Images, "image", nil, "Override a service's image or build, as `SERVICE=IMAGE` (repeatable)")
 	f.BoolVar(&o.Forks, "forks", false, "Also deploy pull requests from forks. Their authors can then read everything passed to the services, and the tenant's pull Secret")
 	f.BoolVar(&o.BuildSecrets, "build-secrets", false, "Give builds the compose file's build secrets and SSH keys, which the pull request's author can then read")
-	f.BoolVar(&o.PrivateLogs, "private-logs", false, "Do not share the logs of new previews with the tenant's members")
+	f.BoolVar(&o.PrivateLogs, "private-logs", false, "Do not share the logs of new previews with the tenant's members, or print them")
 	f.BoolVar(&removes, "remove", false, "Delete the preview with its data, even if the pull request is open")
 	o.Settings.AddEnvironmentFlags(cmd, c)
 	f.Lookup("expire-after").Usage = "Delete a preview after this `PERIOD` without a commit, in case CI missed that the pull request was closed"
 	f.Lookup("allow-host").Usage = "Reach only the listed hosts: a `HOST[:PORT]`, a wildcard, a preset such as npm, or 'none'. Each run replaces the list (repeatable)"
+	f.Lookup("access").Usage = "Who may open the preview's URL. With --data-from, the default is at most the access of that environment"
 	f.Lookup("wake").DefValue = "true"
 	f.Lookup("no-expose").Hidden = true
 	f.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "How long to wait for the platform at each step; 0 is no limit")

@@ -28,6 +28,7 @@ func (o *Options) connect(ctx context.Context) (*client.Client, error) {
 		return nil, err
 	}
 	o.connected = job.Caller
+	o.login = job.Login
 	o.signOut = func() {
 		if err := job.End(ctx); err != nil {
 			terminal.Say(o.Err, "Warning: "+err.Error())

@@ -17,5 +17,5 @@ func (o *Options) dataGaps(ctx context.Context, c *client.Client) []string {
 	if err != nil {
 		return nil
 	}
-	return datagaps.Lines(datagaps.Of(e))
+	return datagaps.Lines(datagaps.Of(datagaps.WithoutOutput(e)))
 }

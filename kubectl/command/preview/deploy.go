@@ -35,7 +35,7 @@ func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 	if err != nil {
 		return nil
 	}
-	return trace.Addresses(e)
+	return e.Status.Addresses
 }
 
 // deploy builds and runs the attempt's commit, and returns the preview's URLs.
@@ -45,6 +45,9 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 	c, err := o.connect(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if o.details == nil {
+		o.details = o.chooseDetails(ctx)
 	}
 	e, err := o.removeExpired(ctx, c)
 	if err != nil {
@@ -59,11 +62,6 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 		return nil, errors.New("no service publishes a port for HTTP, so the preview would have no URL: choose a port with --expose SERVICE:PORT")
 	}
 	err = o.upFor(c, t, p, log).Run(ctx)
-	if share.LogsUnsupported(err) {
-		terminal.Sayf(log, "Warning: members cannot read the logs of this preview, because %v.", share.ErrLogsUnsupported)
-		o.PrivateLogs = true
-		err = o.upFor(c, t, p, log).Run(ctx)
-	}
 	if kerrors.IsAlreadyExists(err) { // Retry: another job created the environment during this job's build.
 		err = o.upFor(c, t, p, log).Run(ctx)
 	}
@@ -72,7 +70,7 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 		o.withdrawIfRefused(ctx, c, t, e.UID == "", log)
 		return nil, err
 	}
-	return o.awaitLinks(ctx, c, e, log)
+	return o.awaitLinks(ctx, c, e)
 }
 
 func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io.Writer) *up.Options {
@@ -83,6 +81,7 @@ func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io
 			Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets, OwnImages: true},
 		},
 		Project: p,
+		Details: o.details,
 		Guard:   t.write,
 		Amend: func(e *steading.Environment) {
 			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationPullRequest, o.Job.URL())
@@ -91,6 +90,9 @@ func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io
 			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationFork, strconv.FormatBool(t.state.Fork))
 			if !o.PrivateLogs {
 				share.LogsWithMembers(&e.Spec.People)
+			}
+			if !o.StatesAccess && e.Spec.From != nil {
+				metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationDefaultAccess, string(e.Spec.Expose.Access))
 			}
 			e.Spec.ExpireAt = &metav1.Time{Time: time.Now().Add(steading.Period(o.Settings.ExpireAfter).Duration())}
 			retryIfFailed(e, time.Now())
@@ -119,9 +121,9 @@ func (o *Options) exposed(p *project.Project) (all []string) {
 }
 
 // awaitLinks waits for routes and certificates, which up does not wait for, because a reviewer may open the link immediately.
-func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
+func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.Environment) ([]steading.Address, error) {
 	settled := []trace.State{trace.Good, trace.Off}
-	_, err := traceprint.Await(ctx, c, e, o.Timeout, log, func(now *trace.Chain) bool {
+	_, err := traceprint.Await(ctx, c, e, o.Timeout, o.details, func(now *trace.Chain) bool {
 		if claim, ok := now.Claim.(*steading.Environment); ok {
 			e = claim
 		}
@@ -130,7 +132,7 @@ func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.
 	})
 	exposed := e.Status.GetCondition(steading.ConditionExposed)
 	late := ctx.Err() == nil && trace.AwaitsCertificate(e) // Report the links even if the certificate is late.
-	if links := trace.Addresses(e); (err == nil || late) && len(links) > 0 && trace.StateOf(exposed) == trace.Good {
+	if links := e.Status.Addresses; (err == nil || late) && len(links) > 0 && trace.StateOf(exposed) == trace.Good {
 		return links, nil
 	}
 	return nil, errors.Join(err, fmt.Errorf("%s is running, but has no URL: %s", client.NameOf(e), exposed.Message))

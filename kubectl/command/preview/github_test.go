@@ -26,6 +26,10 @@ type fakeGitHub struct {
 	unchanged int
 	// cannotList makes the listing of the pull requests fail.
 	cannotList bool
+	// repository is the description of the repository. If it is empty, the repository cannot be read.
+	repository string
+	// state is the state of the last commit status.
+	state string
 }
 
 type fakePull struct {
@@ -57,9 +61,14 @@ func (g *fakeGitHub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (g *fakeGitHub) answer(r *http.Request, route string) (status int, body string) {
 	number, _ := strconv.Atoi(strings.Trim(route, "/abcdefghijklmnopqrstuvwxyz"))
 	switch pull := g.pulls[number]; {
+	case route == "" && g.repository != "":
+		return http.StatusOK, g.repository
 	case route == "/user":
 		return http.StatusForbidden, ""
 	case strings.HasPrefix(route, "/statuses/"):
+		var sent struct{ State string }
+		_ = json.NewDecoder(r.Body).Decode(&sent) // An invalid body leaves the state empty.
+		g.state = sent.State
 		return http.StatusCreated, "{}"
 	case route == "/pulls" && !g.cannotList:
 		var open []string

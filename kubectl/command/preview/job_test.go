@@ -3,6 +3,7 @@
 package preview
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -21,6 +22,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/forge"
+	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/kubectl/cli/specflags"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/test/harness/timeout"
@@ -163,6 +165,29 @@ func TestOnlyTheCallersPreviewOfADefinitelyClosedPullRequestIsRemoved(t *testing
 	}
 }
 
+func TestASiblingThatItsOwnJobReplacesIsKept(t *testing.T) {
+	for replacedAt := 1; replacedAt <= 3; replacedAt++ { // The removal reads the claim more than once.
+		r := newRepository(t)
+		r.closeOwn()
+		r.addPreview(3, false).Status.Phase = steading.EnvironmentExpired
+		r.platform.addBuilder("builder-3", "ci", "shop-pr-3")
+		r.platform.secrets[names.ComposeSecret("shop-pr-3")] = []byte("{}")
+		reads := 0
+		r.platform.onRead = func(name string) {
+			if name != "shop-pr-3" {
+				return
+			}
+			reads++
+			if reads == replacedAt {
+				r.annotate(r.platform.add(name, "ci"), 3).UID = "new"
+			}
+		}
+		r.mustRun()
+		r.wantLeft("builder-3 shop-pr-3 " + names.ComposeSecret("shop-pr-3"))
+		r.wantComment(3, "ready")
+	}
+}
+
 func TestAJobQueriesAtMostFiveSiblings(t *testing.T) {
 	for _, cannotList := range []bool{false, true} {
 		r := newRepository(t)
@@ -251,6 +276,62 @@ func TestOnlyANewPreviewThatIsRefusedIsWithdrawn(t *testing.T) {
 		comment, left := r.hub.pulls[7].comment, r.platform.names()
 		if err == nil || !strings.Contains(comment, "no room") || strings.Contains(comment, "was withdrawn") != tc.withdrawn || (left == "") != tc.withdrawn {
 			t.Errorf("%s: the job returned %v, and left %q, with the comment:\n%s", name, err, left, comment)
+		}
+	}
+}
+
+func TestAPreviewWithoutItsDataFails(t *testing.T) {
+	r := newRepository(t)
+	r.mustRun()
+	r.platform.setStatus(strings.Replace(running, `"conditions": [`, `"conditions": [{"type": "Restored", "status": "True", "reason": "DataCheckFailed",
+		"message": "restored; `+datagaps.FailedCheckNote(errors.New("marker; marker"))+`"}, `, 1))
+	out, err := r.run(func(o *Options) { o.DataFrom = "seed" })
+	pull := r.hub.pulls[7]
+	if err == nil || !strings.Contains(pull.comment, "does not have all of its data") || strings.Contains(out+pull.comment+err.Error(), "marker") {
+		t.Errorf("the job returned %v, with the comment:\n%s", err, pull.comment)
+	}
+	if r.hub.state != "failure" {
+		t.Errorf("the commit status is %q", r.hub.state)
+	}
+}
+
+func TestAServicesOutputIsNeverInTheCommentAndOnlyInAPrivateJob(t *testing.T) {
+	const crashed = `{"phase": "Failed", "power": "Running", "context": {"name": "platform"}, "message": "marker",
+		"services": [{"name": "web", "state": "Failed", "message": "exit code 3: marker"}],
+		"conditions": [{"type": "Deployed", "status": "False", "reason": "ContainerCrashing", "message": "service web: exit code 3: marker"}]}`
+	for name, tc := range map[string]struct {
+		repository           string
+		privateLogs, printed bool
+	}{
+		"private":        {repository: `{"private": true}`, printed: true},
+		"--private-logs": {repository: `{"private": true}`, privateLogs: true},
+		"public":         {repository: `{"private": false}`},
+		"unknown":        {},
+	} {
+		r := newRepository(t)
+		r.hub.repository = tc.repository
+		r.platform.status = crashed
+		out, err := r.run(func(o *Options) { o.PrivateLogs = tc.privateLogs })
+		if err == nil || strings.Contains(out+err.Error(), "marker") != tc.printed || !strings.Contains(out, "exit code 3") {
+			t.Errorf("%s: the job returned %v, and printed:\n%s", name, err, out)
+		}
+		comment := r.hub.pulls[7].comment
+		if strings.Contains(comment, "marker") || !strings.Contains(comment, "Service web") || !strings.Contains(comment, "(https://login.example.com/environments/acme/shop-pr-7)") {
+			t.Errorf("%s: the comment is:\n%s", name, comment)
+		}
+		t.Log(comment)
+	}
+}
+
+func TestTheOutputOfAFailedDataCheckIsNotPublished(t *testing.T) {
+	r := newRepository(t)
+	r.mustRun()
+	failed := fmt.Sprintf(`{"type": "Restored", "status": "True", "reason": "DataCheckFailed", "message": "restored; %s"}, `, datagaps.FailedCheckNote(errors.New("a; marker")))
+	r.platform.setStatus(strings.Replace(running, `"conditions": [`, `"conditions": [`+failed, 1))
+	out, err := r.run(func(o *Options) { o.DataFrom = "seed" })
+	for _, text := range []string{out + fmt.Sprint(err), r.hub.pulls[7].comment} {
+		if strings.Contains(text, "marker") || !strings.Contains(text, "the server does not work") {
+			t.Errorf("got:\n%s", text)
 		}
 	}
 }

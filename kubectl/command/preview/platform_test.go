@@ -3,7 +3,9 @@
 package preview
 
 import (
+	"bytes"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -25,6 +27,8 @@ const (
 	running = `{"phase": "Running", "power": "Running", "context": {"name": "platform"}, "services": [{"name": "web", "state": "Running"}],
 	"addresses": [{"name": "web", "url": "https://web.example.com", "access": "Team"}],
 	"conditions": [{"type": "Ready", "status": "True", "reason": "Available"}, {"type": "Exposed", "status": "True", "reason": "Available"}]}`
+	// wrongUID is the answer to a request for an earlier claim of the same name.
+	wrongUID  = "wrong UID"
 	overLimit = `{"phase": "Pending", "conditions": [{"type": "Admitted", "status": "False", "reason": "EnvironmentLimitReached", "message": "no room"}]}`
 )
 
@@ -37,6 +41,8 @@ type fakePlatform struct {
 	status string
 	// onTrial is called for each dry run of a creation, and onDelete for each deleted claim. Both may be nil.
 	onTrial, onDelete func()
+	// onRead is called with the name of each claim that is about to be read. It may be nil.
+	onRead func(name string)
 }
 
 func (p *fakePlatform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -51,10 +57,16 @@ func (p *fakePlatform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch name := path.Base(r.URL.Path); {
 	case strings.HasPrefix(name, "selfsubject"):
 		answer = json.RawMessage(`{"status": {"allowed": true, "userInfo": {"username": "ci"}}}`)
+	case strings.Contains(r.URL.Path, "/clusterproviderconfigs"):
+		answer = json.RawMessage(`{"spec": {"gate": {"loginURL": "https://login.example.com"}}}`)
 	case strings.Contains(r.URL.Path, "/secrets"):
 		answer = p.serveSecret(r, name, body)
 	case strings.Contains(r.URL.Path, "/environments"):
 		answer = p.serveClaim(r, name, body)
+	}
+	if answer == wrongUID {
+		w.WriteHeader(http.StatusConflict)
+		return
 	}
 	if answer == nil {
 		w.WriteHeader(http.StatusNotFound)
@@ -82,6 +94,9 @@ func (p *fakePlatform) serveSecret(r *http.Request, name string, body []byte) an
 
 func (p *fakePlatform) serveClaim(r *http.Request, name string, body []byte) any {
 	dryRun := r.URL.Query().Has("dryRun") || r.Method == http.MethodDelete && strings.Contains(string(body), "dryRun")
+	if r.Method == http.MethodGet && p.onRead != nil {
+		p.onRead(name)
+	}
 	switch e := p.claims[name]; {
 	case r.Method == http.MethodPost:
 		if dryRun && p.onTrial != nil {
@@ -96,6 +111,8 @@ func (p *fakePlatform) serveClaim(r *http.Request, name string, body []byte) any
 		return map[string]any{"items": items}
 	case e == nil:
 		return nil
+	case bytes.Contains(body, []byte(`"uid":`)) && !bytes.Contains(body, fmt.Appendf(nil, `"uid":%q`, e.UID)):
+		return wrongUID
 	case r.Method == http.MethodPatch:
 		before, _ := json.Marshal(e) //nolint:errchkjson // The value was decoded from JSON.
 		after, _ := jsonpatch.MergePatch(before, body)
@@ -120,6 +137,16 @@ func (p *fakePlatform) store(text []byte, dryRun bool) *steading.Environment {
 		p.claims[e.Name] = e
 	}
 	return e
+}
+
+// setStatus also changes the stored claims, because a job that repeats within a second has nothing to write.
+func (p *fakePlatform) setStatus(status string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.status = status
+	for _, e := range p.claims {
+		_ = json.Unmarshal([]byte(status), &e.Status)
+	}
 }
 
 func (p *fakePlatform) add(name, person string) *steading.Environment {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"os"
 	"path"
 	"strconv"
@@ -48,9 +49,11 @@ type Options struct {
 	DataFrom string
 	// Settings describe the environment. Settings.ExpireAfter is how long a preview is kept after its last CI job.
 	Settings specflags.Settings
+	// StatesAccess is true if the user has chosen Settings.Access. Otherwise the platform limits that access to the access of DataFrom.
+	StatesAccess bool
 	// Forks enables previews for pull requests from forks. BuildSecrets passes the compose file's secrets and ssh settings to builds.
 	Forks, BuildSecrets bool
-	// PrivateLogs disables sharing the logs with the tenant's members.
+	// PrivateLogs disables sharing the logs with the tenant's members, and keeps them out of the job's output.
 	PrivateLogs bool
 	// Timeout bounds each wait for the platform. Zero is no limit.
 	Timeout time.Duration
@@ -60,6 +63,10 @@ type Options struct {
 	// connected is the signed-in client. It is set when the platform is first accessed.
 	connected *client.Client
 	signOut   func()
+	// login is the URL of the login service with which the job has signed in, or empty.
+	login string
+	// details receives the output that can quote a service's log. It is set when the first deployment begins.
+	details io.Writer
 }
 
 // Run updates the preview, the comment and the commit status to match the pull request.
@@ -157,6 +164,7 @@ func (o *Options) runAttempt(ctx context.Context, t *attempt) error {
 	default:
 		n.outcome = forge.Failure
 		n.cause = log.cause(failure, o.Invitation)
+		n.logs = o.whereToReadLogs(ctx)
 	}
 	n.differences = t.differences
 	// Report even if ctx is canceled: a canceled CI job still has a few seconds before it is killed.

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
+	"github.com/steading-dev/steading/kubectl/command/lifecycle"
 	"github.com/steading-dev/steading/kubectl/command/up"
 	"github.com/steading-dev/steading/kubectl/project/build"
 )
@@ -39,8 +40,11 @@ func (o *Options) close(ctx context.Context, t *attempt) error {
 			// Announce the removal first, because the URLs stop working immediately. Ignore the error: the final edit of the comment
 			// reports errors.
 			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.")
-			return remove(ctx, o.waiting(c), e)
+			return removeOwn(ctx, o.waiting(c), e)
 		})
+	}
+	if errors.Is(err, lifecycle.ErrReplaced) && !errors.Is(err, errSuperseded) { // Start over, which checks the pull request again.
+		return o.close(ctx, t)
 	}
 	text := "**" + o.title() + "** was removed, with its data."
 	if err != nil {
@@ -103,21 +107,38 @@ func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steadin
 	if e.DeletionTimestamp == nil && e.Status.Phase != steading.EnvironmentExpired {
 		return e, nil
 	}
-	if err := remove(ctx, o.waiting(c), e); err != nil {
+	if err := removeOwn(ctx, o.waiting(c), e); err != nil && !errors.Is(err, lifecycle.ErrReplaced) {
 		return nil, err
 	}
 	return o.lookUp(ctx, c)
 }
 
-// remove deletes a preview with its Secrets and its builder. The Secrets and the builder may exist even if the claim does not.
-func remove(ctx context.Context, w applyenv.Writer, e *steading.Environment) error {
-	down := up.Down{Writer: w, Arguments: []string{client.ArgumentFor(e)}, Volumes: true, Yes: true, SkipBackup: true}
-	return errors.Join(build.RemoveBuilders(ctx, w.Caller, e.Namespace, names.BuilderScope(e.Name)), down.Run(ctx))
+// removeOwn removes the job's own preview, with the builders that it has now.
+func removeOwn(ctx context.Context, w applyenv.Writer, e *steading.Environment) error {
+	builders, err := build.BuildersOf(ctx, w.Caller, e.Namespace, names.BuilderScope(e.Name))
+	return errors.Join(err, remove(ctx, w, e, builders))
 }
 
-// waiting returns a writer that waits for the result of a change, and prints the progress.
+// remove deletes a preview with its Secrets and its builders, which may exist even if the claim does not. It deletes only the objects that
+// the caller has read. If another job has replaced the preview since then, it returns [lifecycle.ErrReplaced] and deletes nothing.
+func remove(ctx context.Context, w applyenv.Writer, e *steading.Environment, builders []*steading.Environment) error {
+	down := up.Down{Writer: w, Arguments: []string{client.ArgumentFor(e)}, Listed: e, Volumes: true, Yes: true, SkipBackup: true}
+	err := down.Run(ctx)
+	if errors.Is(err, lifecycle.ErrReplaced) {
+		return err
+	}
+	for _, builder := range builders {
+		if failure := w.Caller.DeleteEnvironment(ctx, builder, client.DeleteOptions{}); !kerrors.IsConflict(failure) { // A conflict is a newer builder.
+			err = errors.Join(err, failure)
+		}
+	}
+	return err
+}
+
+// waiting returns a writer that waits for the result of a change, and prints that result. It omits the progress, which can repeat the cause
+// of an earlier failure with a service's output.
 func (o *Options) waiting(c *client.Client) applyenv.Writer {
-	return applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout}
+	return applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: io.Discard}, Wait: true, Timeout: o.Timeout}
 }
 
 // quietly returns a writer that neither waits nor prints.

@@ -16,6 +16,8 @@ type previewStatus struct {
 	links   []steading.Address
 	// cause is the end of a failed job's output.
 	cause string
+	// logs is a paragraph that leads to the logs of a failed preview, or empty.
+	logs string
 	// differences lists how the preview differs from the commit.
 	differences differences
 }
@@ -64,6 +66,9 @@ func (o *Options) comment(commit string, n previewStatus) string {
 			parts = append(parts, "The job failed with:")
 		}
 		parts = append(parts, asCode(n.cause))
+	}
+	if n.logs != "" {
+		parts = append(parts, n.logs)
 	}
 	if len(list) > 0 && n.outcome != forge.Success {
 		parts = append(parts, "These URLs may still serve an earlier commit:")

@@ -44,14 +44,6 @@ func FuzzOutputStaysInItsBlock(f *testing.F) {
 	})
 }
 
-func TestACauseIsNotRepeatedByTheProgress(t *testing.T) {
-	log := newTail(io.Discard)
-	_, _ = fmt.Fprint(log, "web | 2s  built\n   3s  ◌ Starting: no such file\n1m10s  ✗ Failed: no such file\nCause  no such file\n")
-	if got, want := log.cause(terminal.Exit(1)), "web | 2s  built\nCause  no such file"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
 func TestDifferencesAreShortAndStayInTheirBlock(t *testing.T) {
 	d := differences{lfs: slices.Repeat([]string{"a\n\n@all " + strings.Repeat("x", 1000)}, maxListed+5)}
 	paragraphs := d.paragraphs()

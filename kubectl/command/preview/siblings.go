@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/internal/client/forge"
 	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
+	"github.com/steading-dev/steading/kubectl/command/lifecycle"
 	"github.com/steading-dev/steading/kubectl/project/build"
 )
 
@@ -135,7 +136,11 @@ func (o *Options) removeSibling(ctx context.Context, c *client.Client, s sibling
 	ctx, cancel := withGracePeriod(ctx) // Once the claim is gone, no later job would update the comment.
 	defer cancel()
 	terminal.Sayf(o.Err, "Removing %s, because %s: %s", client.NameOf(s.claim), reason, s.pull.URL())
-	if err := remove(ctx, quietly(c), s.claim); err != nil {
+	switch err := remove(ctx, quietly(c), s.claim, s.builders); {
+	case errors.Is(err, lifecycle.ErrReplaced):
+		terminal.Sayf(o.Err, "Leaving %s to the job that has just replaced or removed it.", client.NameOf(s.claim))
+		return false, nil
+	case err != nil:
 		return false, err
 	}
 	text := fmt.Sprintf("**%s** was removed, with its data, because %s.", s.title, reason)

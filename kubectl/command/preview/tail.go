@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -24,10 +23,6 @@ const (
 	// minSecret is the minimum length of a value that is masked. Shorter values would also match unrelated text.
 	minSecret = 4
 )
-
-// progress matches the progress lines that the up command prints while it waits. They are removed from the comment, because they duplicate
-// the error that follows them.
-var progress = regexp.MustCompile(`(?m)^ *(\d+[hms])+  .*\n`)
 
 // A tail forwards a job's output, and retains the end of it.
 type tail struct {
@@ -77,7 +72,6 @@ func (t *tail) cause(failure error, secrets ...string) string {
 	if t.cut { // Drop the first line, which may begin in the middle of a secret.
 		_, text, _ = strings.Cut(text, "\n")
 	}
-	text = progress.ReplaceAllString(text, "")
 	if !isSilent(failure) {
 		text += failure.Error()
 	}

@@ -32,7 +32,7 @@ func (o *Options) withdrawIfRefused(ctx context.Context, c *client.Client, t *at
 	if !overQuota && !backupRefused {
 		return
 	}
-	if err := t.write(ctx, func() error { return remove(ctx, quietly(c), e) }); err != nil {
+	if err := t.write(ctx, func() error { return removeOwn(ctx, quietly(c), e) }); err != nil {
 		terminal.Sayf(log, "Warning: %s may later start by itself, because it could not be withdrawn: %v", client.NameOf(e), err)
 		return
 	}

@@ -64,8 +64,6 @@ func (o *Options) find(ctx context.Context) (*steading.RunnerPool, error) {
 func (o *Options) list(pool *steading.RunnerPool) error {
 	runners := pool.Status.Runners
 	switch {
-	case len(runners) == 0 && pool.Status.Available+pool.Status.Active > 0:
-		return errors.New("the platform does not report the pool's runners: ask the operator to upgrade it to Steading v0.7.0 or later")
 	case o.Format != "":
 		return terminal.Encode(o.Out, o.Format, struct {
 			Items []steading.LiveRunner `json:"items"`

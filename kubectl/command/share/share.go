@@ -41,8 +41,6 @@ func (o *Share) Run(ctx context.Context) error {
 	}
 	e, err = write(ctx, &o.Writer, e, o.edit)
 	switch {
-	case o.May == steading.MayLogs && LogsUnsupported(err):
-		return ErrLogsUnsupported
 	case err != nil:
 		return err
 	case o.May == "":

@@ -27,7 +27,7 @@ func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, 
 		switch {
 		case doubt:
 			terminal.Sayf(w.Err, "Warning: %s is not the same user as %s, who is listed in the Tenant %s. If you mean the listed user, write %[2]s.", user, names.AccountUser(user), tenant.Name)
-		case hasNoRole(&tenant.Spec, may, user):
+		case client.HasNoRole(&tenant.Spec, may, user):
 			terminal.Sayf(w.Err, "Warning: %s is not a member of %s: check the spelling, or ask an operator to add them.", user, tenant.Name)
 		case user != name:
 			terminal.Sayf(w.Err, "Resolved %s to the user %s in tenant %s.", name, user, tenant.Name)
@@ -56,14 +56,4 @@ func resolveUser(tenant *steading.TenantSpec, people steading.People, name strin
 		return name, true
 	}
 	return names.AccountUser(name), false
-}
-
-// hasNoRole reports whether a user has no role in the tenant that allows the permission. It returns false if the tenant has subjects other
-// than users, since group membership is known only to the identity provider.
-func hasNoRole(tenant *steading.TenantSpec, may steading.Permission, user string) bool {
-	able := slices.Concat(tenant.Owners, tenant.Members)
-	if may == steading.MayOpen {
-		able = append(able, tenant.Viewers...)
-	}
-	return !slices.ContainsFunc(able, func(s steading.Subject) bool { return s.Kind != rbacv1.UserKind || s.Name == user })
 }

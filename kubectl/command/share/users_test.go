@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/client"
 )
 
 func TestUsersWithoutASufficientRoleAreDetected(t *testing.T) {
@@ -19,7 +20,7 @@ func TestUsersWithoutASufficientRoleAreDetected(t *testing.T) {
 		"a viewer can open":    {"User", "vic", steading.MayOpen, false},
 	} {
 		tenant := &steading.TenantSpec{Members: []steading.Subject{{Kind: tc.membersKind, Name: "ben"}}, Viewers: []steading.Subject{{Kind: "User", Name: "vic"}}}
-		if got := hasNoRole(tenant, tc.may, tc.user); got != tc.want {
+		if got := client.HasNoRole(tenant, tc.may, tc.user); got != tc.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

@@ -105,15 +105,24 @@ func row(s *terminal.Screen, e entry, columns []string) []string {
 	if e.Kind == steading.TenantKind {
 		name = e.Name
 	}
+	message := messageOf(e)
 	if e.State == trace.Good {
-		e.Message = terminal.Cut(e.Message, maxRemark)[0]
+		message = terminal.Cut(message, maxRemark)[0]
 	}
 	cells := make([]string, len(columns))
 	copy(cells, details(e.claim))
 	if i := slices.Index(columns, personColumn); i >= 0 {
 		cells[i] = e.Person
 	}
-	return slices.Concat([]string{name, e.State.Mark() + " " + e.Phase}, cells, []string{s.Age(e.Created), e.Message})
+	return slices.Concat([]string{name, e.State.Mark() + " " + e.Phase}, cells, []string{s.Age(e.Created), message})
+}
+
+// messageOf returns the cause that why shows for a claim. Without a cause, it returns the claim's status message.
+func messageOf(e entry) string {
+	if cause := trace.Explain(e.claim).Cause; cause != nil {
+		return trace.InUserTerms(e.claim, cause.Headline())
+	}
+	return trace.InUserTerms(e.claim, e.Message)
 }
 
 // details returns the cells of a claim's kind-specific columns, or nil if its status does not have the values yet.

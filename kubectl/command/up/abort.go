@@ -3,7 +3,6 @@ package up
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
-	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Abort makes up follow the logs until a service exits, and then stop the services. The zero value disables this.
@@ -42,18 +40,6 @@ func (a Abort) check(t translation, stored, e *steading.Environment) error {
 		return terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this \"up\" starts: also pass the service as an argument", from))
 	}
 	return nil
-}
-
-// checkEarlierPlatform rejects an up that could return the exit code of the previous version on a platform before v0.6.0. Such a platform
-// starts a service with its previous command until it has admitted the change.
-func (a Abort) checkEarlierPlatform(p *deployPlan) error {
-	restarts := func(name string) bool {
-		return slices.Contains(p.restarts.containers, name) && project.HasService(p.stored, name)
-	}
-	if !a.enabled() || p.stored.Status.Power != steading.PowerRunning || !slices.ContainsFunc(changedContainers(p.stored, p.claim), restarts) {
-		return nil
-	}
-	return errors.New("this platform is older than v0.6.0, and could return the exit code of the previous version: run kubectl steading down first")
 }
 
 // An attachment holds the state of an up command that has written its claim and is waiting for a service to exit.
@@ -96,7 +82,7 @@ func (a *attachment) runUntilExit(ctx context.Context) error {
 		err = a.stopSelected(ctx)
 	}
 	if code == 0 {
-		return err
+		return cmp.Or(err, a.recheckData(ctx))
 	}
 	if err != nil {
 		terminal.Sayf(a.Err, "Warning: cannot stop the services: %v", err)

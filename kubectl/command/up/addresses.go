@@ -35,6 +35,9 @@ func (op *operation) showAddresses(p *project.Project, e *steading.Environment) 
 	if public := cmp.Or(trace.PublicNote(e), pendingPublicWarning(e)); public != "" {
 		s.Paragraph(public)
 	}
+	if access := e.Status.InheritedAccess; op.DataFrom != "" && op.Settings.Access == "" && access != "" && access == e.Status.Access {
+		s.Paragraph(fmt.Sprintf("The URLs have the access %s, like those of %s. To choose another access, pass --access.", access, op.DataFrom))
+	}
 	if trace.AwaitsCertificate(e) {
 		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + client.NameOf(e))
 	}
@@ -66,10 +69,13 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 }
 
 // pendingPublicWarning returns a warning if the claim requests URLs that may be public and are not in the status yet. Otherwise it returns
-// "". The warning is conditional, because the status shows the tenant's default access only once the platform starts to expose the URLs.
+// "". The warning is conditional, because the status shows the tenant's settings only once the platform starts to expose the URLs.
 func pendingPublicWarning(e *steading.Environment) string {
-	if len(trace.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
+	if len(e.Status.Addresses) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
+	}
+	if e.Spec.Expose.Access == "" {
+		return "The environment's URLs will be public if the tenant's default access is Public. Pass --access Owners to require sign-in."
 	}
 	return "The environment's URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require sign-in."
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -15,9 +16,9 @@ import (
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/power"
 	"github.com/steading-dev/steading/internal/client/trace"
+	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
-	"github.com/steading-dev/steading/kubectl/cli/traceprint"
 )
 
 var serviceMarks = map[steading.ServiceState]trace.State{
@@ -33,12 +34,16 @@ type rollout struct {
 	mode  mode
 	// began is when the deployment started to write the claim.
 	began time.Time
+	// private is [Options.Details].
+	private io.Writer
+	// anticipated is true if the wait has ended before the environment was ready.
+	anticipated bool
 }
 
 // await waits until the services are running and returns the latest claim, or reports why they are not running.
 func (r *rollout) await(ctx context.Context) (*steading.Environment, error) {
 	if err := r.awaitRestarts(ctx); err != nil {
-		return nil, err
+		return nil, r.withoutOutput(err)
 	}
 	return r.awaitServices(ctx)
 }
@@ -47,23 +52,31 @@ func (r *rollout) await(ctx context.Context) (*steading.Environment, error) {
 func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, error) {
 	stored, e := r.stored, r.claim
 	shown := map[string]string{}
+	placed := stored.Status.Context != nil
 	start := power.Change{State: steading.StateRunning}
-	// A platform before v0.5.0 cannot stop individual services, so wait only for those that start.
+	// Wait only for the services that start. The others stop in the background.
 	switches := maps.Clone(r.switches)
 	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
 	runs := func(c *trace.Chain) bool {
 		return (c.State == trace.Good && c.Reached(start) || r.othersFailed(e) && r.selectedRun(e)) && switches.Reached(e)
 	}
-	last, err := traceprint.AwaitSince(ctx, r.began, r.Caller, e, r.ChangeTimeout(), r.Err, func(c *trace.Chain) bool {
+	last, err := r.Follow(ctx, r.began, e, r.details(), func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
+		}
+		if !placed && e.Status.Context != nil {
+			placed = true
+			r.Caller.AnnouncePlacement(ctx, r.details(), e)
+		}
+		if r.private != nil {
+			e = datagaps.WithoutOutput(e)
 		}
 		// Print nothing until a service starts, because until then the status still describes the previous version.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
 		ends := runs(c) || c.Failed() && !r.othersFailed(e) || c.State == trace.Broken && upgradeFailed(e) || isRefused(e) || c.BundleRefused() ||
 			client.AwaitsRefresh(e)
-		s, table := terminal.NewScreen(r.Err), terminal.Rows{}
+		s, table := terminal.NewScreen(r.details()), terminal.Rows{}
 		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
 			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, trace.InUserTerms(e, service.Message)), ": ")
@@ -78,19 +91,23 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 		return ends
 	})
 	if err != nil {
+		r.sayPublicCause(last)
 		return nil, err
 	}
-	r.sayDataResult(e)
+	r.anticipated = last.Anticipated
+	missingData := r.checkData(e)
 	if runs(last) {
 		if note := last.NotKept(); note != "" {
 			terminal.Say(r.Err, "Note: "+note)
 		}
-		return e, r.checkFailed(e)
+		return e, errors.Join(missingData, r.checkFailed(e))
 	}
+	if missingData != nil { // The missing data may be the cause of the failure.
+		terminal.Say(r.Err, "Warning: "+missingData.Error())
+	}
+	r.sayCause(ctx, e, last)
 	s := terminal.NewScreen(r.Err)
 	s.Gap()
-	traceprint.Why(s, last)
-	s.Block(terminal.Cut, r.lastLines(ctx, e, last.Cause))
 	next := rollbackNote(stored, e, last.Cause) + "The environment was not deleted. Correct the cause, and " + retryAdvice(last.Cause, r.flags.InCI)
 	switch {
 	case refusesChange(e) && r.flags.InCI && e.Status.Context == nil: // The preview command may withdraw the environment.
@@ -103,6 +120,15 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 	}
 	s.Paragraph(explainFields(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
+}
+
+// isFinal reports whether a successful change cannot be rolled back anymore. If the wait has ended early, it waits for that result.
+func (r *rollout) isFinal(ctx context.Context) bool {
+	if !r.anticipated {
+		return true
+	}
+	e, err := client.Get[steading.Environment](ctx, r.Caller, client.RefOf(r.claim))
+	return err == nil && trace.StateOf(r.Caller.Settled(ctx, e).Status.GetCondition(steading.ConditionDeployed)) == trace.Good
 }
 
 // retryAdvice returns the end of a sentence that explains how to repeat a failed up. cause may be nil.

@@ -41,8 +41,8 @@ type Build struct {
 	// OwnImages is true if the images are used only by this environment, so that their build arguments may use its URLs.
 	OwnImages bool
 
-	// hasPushSecret is true if the Tenant has a credential for the pushes of its builders.
-	hasPushSecret bool
+	// publicPrefix is the Tenant's registry prefix if the Tenant marks it as public.
+	publicPrefix string
 }
 
 // The values of --builder.
@@ -70,7 +70,7 @@ func (ib *imageBuilder) build(ctx context.Context, p *project.Project, e *steadi
 	if err := ib.resolveAddresses(ctx, p, e, builds, b.Registry); err != nil {
 		return nil, err
 	}
-	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Watched: ib.Watch, Log: ib.Err}
+	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Watched: ib.Watch, PublicPrefix: b.publicPrefix, Log: ib.Err}
 	if b.Builder == InCluster {
 		var err error
 		builder.Cluster, err = ib.cluster(ctx, e)
@@ -78,7 +78,6 @@ func (ib *imageBuilder) build(ctx context.Context, p *project.Project, e *steadi
 			return nil, err
 		}
 		builder.Cluster.Registry = b.Registry
-		builder.Cluster.HasPushSecret = b.hasPushSecret
 	}
 	complete := func(r *build.Recipe) error {
 		r.Repository = names.BuiltImage(b.Registry, p.Name, r.Name)
@@ -118,19 +117,19 @@ var linuxPlatform = regexp.MustCompile(`^linux/[a-z0-9]+(/v[0-9]+)?$`)
 
 // applyTenantDefaults fills in the unset build options from the Tenant, and validates them.
 func (ib *imageBuilder) applyTenantDefaults(ctx context.Context, b *Build, e *steading.Environment) error {
-	tenant := &steading.Tenant{}
-	if b.Registry == "" || len(b.Platforms) == 0 {
-		var err error
-		ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)}
-		tenant, err = client.Get[steading.Tenant](ctx, ib.Caller, ref)
-		if err != nil {
-			return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
-		}
+	tenant, err := client.Get[steading.Tenant](ctx, ib.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
+	if err != nil && (b.Registry == "" || len(b.Platforms) == 0) {
+		return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
+	}
+	if err != nil {
+		tenant = &steading.Tenant{}
 	}
 	if err := b.chooseBuilder(tenant); err != nil {
 		return err
 	}
-	b.hasPushSecret = tenant.Spec.Builds != nil && tenant.Spec.Builds.PushSecretRef != nil
+	if own := tenant.Spec.Registry; own != nil && own.Public {
+		b.publicPrefix = own.Prefix
+	}
 	b.Registry = strings.TrimSuffix(cmp.Or(b.Registry, cmp.Or(tenant.Spec.Registry, &steading.Registry{}).Prefix), "/")
 	if b.Registry == "" {
 		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, or choose an allowed registry with --registry", client.TenantOf(e))

@@ -93,7 +93,7 @@ func (ib *imageBuilder) plannedAddresses(ctx context.Context, e *steading.Enviro
 	case !answer.Verdict.Admitted:
 		return nil, fmt.Errorf("the platform would refuse the environment: %s", answer.Verdict.Message)
 	default:
-		return nil, errors.New("the platform reports no URL for the environment. Ask an operator to set up an ingress for the environment's context, and to upgrade the platform if it is older than v0.6.0")
+		return nil, errors.New("the platform reports no URL for the environment. Ask an operator to set up an ingress for the environment's context")
 	}
 }
 

@@ -12,8 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project/build"
 )
 
-// chooseBuilder defaults and validates --builder. tenant is an empty object if --registry and --platform were both given, because the
-// Tenant is not read in that case.
+// chooseBuilder defaults and validates --builder. tenant is an empty object if the Tenant cannot be read.
 func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 	if b.Untrusted || b.Builder == "" && b.Registry == "" && tenant.Spec.Builds != nil {
 		b.Builder = InCluster

@@ -39,8 +39,6 @@ type cluster struct {
 	lagging string
 	// unready names a service whose pod never gets ready.
 	unready string
-	// predatesRetries makes the cluster reject the retries field, as a platform before v0.6.0 does.
-	predatesRetries bool
 	// tty is the terminal at which commands run, or nil.
 	tty *os.File
 	// intercept is an optional hook that reports whether it has handled a request.
@@ -123,11 +121,6 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	switch last := path.Base(r.URL.Path); {
 	case c.intercept != nil && c.intercept(w, r):
-	case c.predatesRetries && bytes.Contains(body, []byte(`"retries"`)):
-		w.Header().Set("Content-Type", "application/json")
-		w.WriteHeader(http.StatusBadRequest)
-		_, _ = io.WriteString(w, `{"apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "BadRequest", "code": 400,
-			"message": "strict decoding error: unknown field \"spec.services[0].retries\""}`)
 	case strings.Contains(r.URL.Path, "/secrets"):
 		c.serveSecret(w, r, body)
 	case last == "pods" && !r.URL.Query().Has("watch"):
@@ -191,7 +184,6 @@ func (c *cluster) pod(name, restart string) (p corev1.Pod) {
 	if restart != "" {
 		p.Name += "-restarted"
 	}
-	p.Annotations = map[string]string{names.AnnotationPreparation: "1"}
 	p.Spec.Containers = []corev1.Container{{
 		Name: names.ServiceContainer, Env: []corev1.EnvVar{{Name: service.RestartVariable, Value: restart}}, Stdin: true,
 		VolumeMounts: []corev1.VolumeMount{{MountPath: path.Dir(agent.Path)}},

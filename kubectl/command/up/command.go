@@ -85,7 +85,7 @@ Bind mounts contain a copy of this directory. With --watch, each edit is synced 
 	f.BoolVar(&o.NoSync, "no-sync", false, "Do not sync the project directory: store bind-mounted files in the Secret or the image, as for a manifest in git")
 	f.StringArrayVar(&o.Images, "image", nil, "Override a service's image or build, as `SERVICE=IMAGE` (repeatable)")
 	f.StringSliceVar(&o.Expose, "expose", nil, "`SERVICE[:PORT]` to expose at a URL, for HTTP (repeatable)")
-	f.StringVar(&o.DataFrom, "data-from", "", "Initialize a new environment from a backup of this `ENVIRONMENT` in the same tenant: usually the newest that was requested with --files, or else the newest")
+	f.StringVar(&o.DataFrom, "data-from", "", "Initialize a new environment from a backup of this `ENVIRONMENT` in the same tenant, usually the newest")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("data-from", func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 		return cmdline.CompleteEnvironment(c)(cmd, nil, typed)
 	}))

@@ -223,9 +223,9 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 		"logs cache" + own:                   `"cache" not found`,
 		"exec web" + own:                     "has no running container",
 		"exec web" + own + " bash -l":        "has no running container",
-		"run web" + own + " bash -l":         "stop and start it once",
+		"run web" + own + " bash -l":         "has no agent that supports",
 		"exec acme/shop web bash" + own:      "exec web -- bash",
-		"run web" + own + " -- bash":         "stop and start it once",
+		"run web" + own + " -- bash":         "has no agent that supports",
 		"restart --wait=false root_db" + own: "shop restarted root_db",
 		"restart shop cache" + own:           "has no service cache",
 		"logs web" + colleagues:              "acme/shop was created by bob",
@@ -273,7 +273,7 @@ func TestAColleaguesEnvironmentIsNamedBeforeItChanges(t *testing.T) {
 			t.Errorf("%s takes the caller for a colleague:\n%s", line, out)
 		}
 	}
-	if out, _ := plugintest.Execute(t.Context(), t, "status shop"+colleagues); !strings.Contains(strings.Join(strings.Fields(out), " "), "Person bob") {
+	if out, _ := plugintest.Execute(t.Context(), t, "status shop"+colleagues); !strings.Contains(strings.Join(strings.Fields(out), " "), "Created by bob") {
 		t.Errorf("status does not say whose it is:\n%s", out)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/power"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
@@ -75,14 +76,16 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 		return !slices.Contains(now.UnsetEnv, name) && !slices.ContainsFunc(now.Env, func(v steading.ServiceVariable) bool { return v.Name == name })
 	}
 	return differing(map[string]bool{
-		"image":           was.Image == now.Image || strings.HasPrefix(was.Image, now.Image+"@"),
-		"volumes":         slices.EqualFunc(was.Mounts, now.Mounts, sameMount),
-		"a mounted file":  slices.EqualFunc(was.Files, now.Files, sameFile),
-		"extra_hosts":     slices.Equal(was.ExtraHosts, now.ExtraHosts),
-		"hostname":        was.Hostname == now.Hostname,
-		"network_mode":    slices.Equal(was.Localhost, now.Localhost),
-		"shm_size":        was.ShmSize == now.ShmSize,
-		"resource limits": was.Memory == now.Memory && equality.Semantic.DeepEqual(was.CPU, now.CPU),
+		"image":             was.Image == now.Image || strings.HasPrefix(was.Image, now.Image+"@"),
+		"volumes":           slices.EqualFunc(was.Mounts, now.Mounts, sameMount),
+		"a mounted file":    slices.EqualFunc(was.Files, now.Files, sameFile),
+		"extra_hosts":       slices.Equal(was.ExtraHosts, now.ExtraHosts),
+		"ulimits":           slices.Equal(was.Ulimits, now.Ulimits),
+		"docker's resolver": was.DockerResolver == now.DockerResolver,
+		"hostname":          was.Hostname == now.Hostname,
+		"network_mode":      slices.Equal(was.Localhost, now.Localhost),
+		"shm_size":          was.ShmSize == now.ShmSize,
+		"resource limits":   was.Memory == now.Memory && equality.Semantic.DeepEqual(was.CPU, now.CPU),
 		// A variable that is no longer unset needs its value from the image, which is not available here.
 		"environment": !slices.ContainsFunc(was.UnsetEnv, needsImagesValue),
 		"user":        now.User != "" || was.User == "",
@@ -106,9 +109,8 @@ func (c *comparison) processKeys(ctx context.Context, was, now steading.Service,
 	// Ignore the command if up may have copied it from the image into the claim. Only up reads the image's command from the registry, so it
 	// cannot be compared here.
 	writtenOut := len(now.Command) == 0 && compose.InCloudRegistry(now.Image)
-	dump := c.stack.Dumps[now.Name]
 	return differing(map[string]bool{
-		"environment": slices.EqualFunc(uncorrected(dump.WithoutPassword(was)).Env, uncorrected(dump.WithoutPassword(now)).Env, sameVariable),
+		"environment": slices.EqualFunc(was.Env, now.Env, sameVariable),
 		"command":     writtenOut || slices.Equal(was.Command, now.Command) && slices.Equal(was.Args, now.Args),
 		"user":        was.User == now.User,
 		"working_dir": was.WorkingDir == now.WorkingDir,
@@ -142,7 +144,7 @@ func (c *comparison) data(ctx context.Context, from steading.VariablesFrom) map[
 		return data
 	}
 	c.objects[from] = nil // Ignore errors, because members may not read Secrets.
-	ref := secretRef(c.stored, from.Name)
+	ref := applyenv.SecretRef(c.stored, from.Name)
 	if from.Kind == "ConfigMap" {
 		ref.Resource = corev1.SchemeGroupVersion.WithResource("configmaps")
 		if m, err := client.Get[corev1.ConfigMap](ctx, c.caller, ref); err == nil {

@@ -16,8 +16,6 @@ func TestRunComparesEachFieldThatAffectsItsCommand(t *testing.T) {
 		"Name", "Update", "EnvFrom", "Setup", "ExtendedResources", "Mounts.Revision",
 		// These fields apply only to the service's own process.
 		"Once", "Restart", "Retries", "Ready", "Init", "Terminal", "StopTimeoutSeconds", "PostStart", "PreStop", "DependsOn",
-		// A service from an earlier release runs without these fields until it changes, which must not prevent a one-off command.
-		"Ulimits", "DockerResolver",
 		// These fields affect only other containers, or backups.
 		"Ports", "Aliases", "Share", "Stores", "Hooks",
 		// The content is compared instead of these references.

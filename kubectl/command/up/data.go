@@ -31,6 +31,11 @@ func (r *inputReader) copyData(ctx context.Context, e *steading.Environment) err
 		e.Spec.From = &steading.BackupSource{Environment: name.Name}
 		return nil
 	}
+	if !r.IsDryRun() {
+		if err := r.Caller.AwaitSeedBackups(ctx, e.Namespace, name.Name, r.Err); err != nil {
+			return fmt.Errorf("cannot copy data: %w", err)
+		}
+	}
 	b, err := r.Caller.ChooseSeedBackup(ctx, e.Namespace, name.Name)
 	if err != nil {
 		return fmt.Errorf("cannot copy data: %w", err)
@@ -46,15 +51,32 @@ func (r *inputReader) copyData(ctx context.Context, e *steading.Environment) err
 	return nil
 }
 
-// sayDataResult prints what an environment that starts from a backup has not received. If it has all data, only the up that has waited for
-// the restore prints the result, which may have notes.
-func (r *rollout) sayDataResult(e *steading.Environment) {
+// checkData returns an error if an environment that starts from a backup has not received all data. It does so for each up with --data-from,
+// so that repeating a CI job does not hide the gap. Otherwise only the up that has waited for the restore prints the result, which may have
+// notes.
+func (r *rollout) checkData(e *steading.Environment) error {
 	loaded := r.stored.AwaitsRestore() || r.stored.UID == ""
 	switch restored := e.Status.GetCondition(steading.ConditionRestored); {
 	case r.mode.inWatch():
 	case datagaps.Of(e) != "" && (loaded || r.flags.DataFrom != ""):
-		terminal.Say(r.Err, "Warning: "+e.Name+" was "+datagaps.Of(e))
+		if r.private != nil {
+			e = datagaps.WithoutOutput(e)
+		}
+		return datagaps.Failure(e, e.Spec.From, datagaps.Of(e))
 	case loaded && len(datagaps.Lines(restored.Message)) > 1 && restored.Reason == steading.ReasonRestored:
 		terminal.Say(r.Err, "Note: "+e.Name+" was "+restored.Message)
 	}
+	return nil
+}
+
+// recheckData reads the claim again for [rollout.checkData]. A service may exit before the wait for the other services has checked the data.
+func (r *rollout) recheckData(ctx context.Context) error {
+	if r.flags.DataFrom == "" {
+		return nil
+	}
+	e, err := client.Get[steading.Environment](ctx, r.Caller, client.RefOf(r.claim))
+	if err != nil || datagaps.Of(e) == "" {
+		return err
+	}
+	return r.checkData(e)
 }

@@ -80,7 +80,7 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 	if err := enableProfiles(ctx, need.Files, flags.Services, p, e); err != nil {
 		return nil, err
 	}
-	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e), VolumeNames: volumeNamesOf(e)})
+	p.Compose.Bind(bindingOf(e, p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil))
 	inspect := func(image string) (compose.Image, bool) {
 		if !compose.InCloudRegistry(image) { // Skip the lookup: the platform can read this image's command itself.
 			return compose.Image{}, false
@@ -88,7 +88,7 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 		found, err := build.Inspect(ctx, image)
 		return found, err == nil
 	}
-	t, err := (&planner{Flags: flags, project: p, stored: e, images: storedImages(p, e), inspect: inspect}).translate()
+	t, err := (&planner{Flags: flags, project: p, stored: e, images: storedImages(p, e), inspect: inspect, keepsServices: true}).translate()
 	if err != nil {
 		return nil, err
 	}

@@ -147,7 +147,7 @@ func TestRunAcceptsAnImageThatHasABindMountAsALayer(t *testing.T) {
 	c.want("up --no-sync --image app=layered:1 --image db=layered:2", "shop: app db")
 	c.edit(func(e *steading.Environment) { delete(e.Annotations, names.AnnotationComposeSources) })
 	if c.command("run app -- true") == "" {
-		t.Error("the command has not run after the up of an earlier release")
+		t.Error("the command has not run without a record of the sources")
 	}
 	c.wantExit("up --no-sync --no-build", 0)
 	if c.command("run app -- true") == "" {

@@ -4,11 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strings"
 	"time"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -31,22 +29,10 @@ type deployment struct {
 	written bool
 }
 
-// validate checks the claim with a server-side dry run. If the platform is too old for a correction, it has pl adjust the plan, and checks again.
-func (d *deployment) validate(ctx context.Context, pl *planner) error {
-	_, err := d.write(ctx, true)
-	if err == nil || !unknownCorrection.MatchString(err.Error()) {
-		return err
-	}
-	warnings, err := pl.fitEarlierPlatform(d.deployPlan, err)
-	warnings.print(d.Err)
-	if err != nil {
-		return err
-	}
-	_, err = d.write(ctx, true)
-	return err
-}
-
 func (d *deployment) execute(ctx context.Context) error {
+	if err := d.saveKeys(ctx); err != nil {
+		return err
+	}
 	replaced, err := d.secrets.add(ctx, d.stack)
 	if err != nil {
 		return err
@@ -102,6 +88,9 @@ func (d *deployment) writeAndSend(ctx context.Context, secretReplaced bool) erro
 	if err := d.Report(e, verb); err != nil || sent {
 		return err
 	}
+	if steading.SyncedVolume(enlargedVolumes(stored, e)) != nil {
+		return d.sender.sendToEnlarged(ctx, e)
+	}
 	return d.sender.sendAfter(ctx, e)
 }
 
@@ -113,7 +102,7 @@ func (d *deployment) write(ctx context.Context, dryRun bool) (verb string, _ err
 		if !dryRun {
 			creation.DryRun = client.DryRunNone
 		}
-		return "created", explainOldPlatform(creation.Submit(ctx, e))
+		return "created", creation.Submit(ctx, e)
 	}
 	before, err := json.Marshal(manifest.Of(stored))
 	after, failure := json.Marshal(manifest.Of(e))
@@ -127,27 +116,13 @@ func (d *deployment) write(ctx context.Context, dryRun bool) (verb string, _ err
 	ref := client.RefOf(e)
 	ref.DryRun = dryRun
 	if err := d.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
-		return "", explainOldPlatform(err)
+		return "", err
 	}
 	// Report "unchanged" if the generation is the same. The patch may only have removed default values, which the API server restores.
 	if now, err := client.Get[steading.Environment](ctx, d.Caller, ref); err == nil && now.Generation == stored.Generation {
 		return "unchanged", nil
 	}
 	return "configured", nil
-}
-
-func explainOldPlatform(err error) error {
-	if kerrors.IsBadRequest(err) && strings.Contains(err.Error(), `unknown field "spec.services"`) {
-		return errors.New("this platform is too old for services: ask an operator to upgrade it")
-	}
-	if kerrors.IsBadRequest(err) && strings.Contains(err.Error(), `].synced"`) {
-		return errors.New("this platform is too old to receive the project directory: pass --no-sync, or ask an operator to upgrade the platform")
-	}
-	if kerrors.IsBadRequest(err) && (strings.Contains(err.Error(), `.postStart"`) || strings.Contains(err.Error(), `.preStop"`)) {
-		return errors.New("this platform is too old for post_start and pre_stop: ask an operator to upgrade it to v0.6.0, " +
-			"or remove the key with \"!reset null\" in an override file that you pass with -f")
-	}
-	return err
 }
 
 // showVerdict prints how the platform would evaluate the claim.

@@ -31,6 +31,9 @@ type Down struct {
 	SkipBackup bool
 	// StopTimeout, if set, is how many seconds the containers may take to exit.
 	StopTimeout *int
+	// Listed, if set, is the environment as the caller has read it, without a UID if it did not exist. If that has changed, Run returns
+	// [lifecycle.ErrReplaced], and deletes nothing.
+	Listed *steading.Environment
 }
 
 // Run stops the project's environment, or deletes it with its Secrets.
@@ -49,10 +52,12 @@ func (o *Down) Run(ctx context.Context) error {
 		return fmt.Errorf("environment %s is on a machine, where -t is not supported: omit -t, and set spec.runtime.stopTimeoutSeconds instead", e.Name)
 	}
 	switch name := client.ArgumentFor(e); {
+	case o.Listed != nil && o.Listed.UID != e.UID:
+		return lifecycle.ErrReplaced
 	case e.UID == "":
 		terminal.Say(o.Err, "There is no environment "+client.NameOf(e))
 	case o.Volumes:
-		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup, StopTimeout: o.StopTimeout}
+		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup, StopTimeout: o.StopTimeout, UID: e.UID}
 		err = deletion.Run(ctx)
 		if err == nil && !o.Wait && !o.IsDryRun() && deletion.BacksUp(e) {
 			terminal.Say(o.Err, "The environment's Secret is kept for the final backup. To delete the Secret afterwards, run \"down --volumes\" again.")

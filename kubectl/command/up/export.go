@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -34,9 +33,6 @@ type Export struct {
 	Offline bool
 	// Timeout limits the wait for a builder. Zero means no limit.
 	Timeout time.Duration
-
-	// asCheckedOut is [compose.Source.AsCheckedOut].
-	asCheckedOut bool
 }
 
 // Run writes or checks the manifest.
@@ -55,22 +51,7 @@ func (o *Export) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.Check && !committed.equals(generated) && o.matchesCheckout(ctx, committed) {
-		terminal.Sayf(o.Err, "Note: %s has the executable bits or line endings of this checkout, as v0.9.0 wrote them, so --check may fail on other computers. "+
-			"To take them from git, run this command without --check.", o.File)
-		generated = committed
-	}
 	return o.save(committed, generated)
-}
-
-// matchesCheckout reports whether the committed manifest is up to date according to [compose.Source.AsCheckedOut].
-func (o *Export) matchesCheckout(ctx context.Context, committed gitManifest) bool {
-	earlier := *o
-	earlier.Streams = terminal.Streams{Out: io.Discard, Err: io.Discard}
-	earlier.PrintSecret = false
-	earlier.asCheckedOut = true
-	generated, err := earlier.generate(ctx, committed)
-	return err == nil && committed.equals(generated)
 }
 
 // generate returns the manifest for the project's files.
@@ -79,7 +60,6 @@ func (o *Export) generate(ctx context.Context, committed gitManifest) (gitManife
 	if err != nil {
 		return gitManifest{}, err
 	}
-	pl.writesManifest = true
 	plan, err := o.plan(ctx, pl)
 	if err != nil {
 		return gitManifest{}, err
@@ -96,30 +76,12 @@ func (o *Export) generate(ctx context.Context, committed gitManifest) (gitManife
 			return gitManifest{}, err
 		}
 	}
-	// Without spec.state, no correction is postponed, so the record is not needed. A file that has it keeps it, to stay up to date.
-	if plan.claim.Spec.State == "" && (committed.claim == nil || !recordsCorrected(committed.claim)) {
-		editSources(plan.claim, func(s *source) { s.Corrected = false })
+	editSources(plan.claim, func(s *source) { s.NoDump, s.Plugin = false, "" })
+	if !o.Check {
+		recipeNotes := exportNotes(plan)
+		recipeNotes.print(o.Err)
 	}
-	editSources(plan.claim, func(s *source) { s.NoDump, s.OwnStores = false, false })
-	generated := newGitManifest(plan.claim, split)
-	if o.Check {
-		return o.acceptEarlierRecipes(committed, generated, plan.stack), nil
-	}
-	recipeNotes := exportNotes(plan)
-	recipeNotes.print(o.Err)
-	return generated, nil
-}
-
-// acceptEarlierRecipes returns the manifest with which a check compares the committed one. That is the committed manifest itself if it is
-// only missing the recipes that this release adds.
-func (o *Export) acceptEarlierRecipes(committed, generated gitManifest, stack *compose.Stack) gitManifest {
-	claim, affected := withEarlierRecipes(generated.claim, committed.claim, stack.Dumps)
-	earlier := gitManifest{configMaps: generated.configMaps, claim: claim}
-	if len(affected) == 0 || !committed.equals(earlier) {
-		return generated
-	}
-	terminal.Sayf(o.Err, "Note: backups can now dump %s. To enable that, run this command without --check, and commit the file.", abbreviateList(affected))
-	return committed
+	return newGitManifest(plan.claim, split), nil
 }
 
 // offline returns an operation like that of a client dry run. Such an operation queries neither the cluster nor a registry, so the same
@@ -140,7 +102,6 @@ func (o *Export) newPlanner(ctx context.Context, committed gitManifest) (*planne
 	}
 	files := o.Files
 	files.Compose.ForGit = inputs
-	files.Compose.AsCheckedOut = o.asCheckedOut
 	p, err := files.Read(ctx)
 	if err != nil {
 		return nil, err

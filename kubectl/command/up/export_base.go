@@ -20,12 +20,16 @@ import (
 // Argo CD deletes a claim with these sync options only after a user has confirmed the deletion.
 const annotationSyncOptions, confirmDeletion = "argocd.argoproj.io/sync-options", "Prune=confirm,Delete=confirm"
 
+// Flux does not delete a claim with this annotation when its manifest is removed.
+const annotationFluxPrune, keepWhenPruned = "kustomize.toolkit.fluxcd.io/prune", "disabled"
+
 // base returns the claim that the export changes, as up changes the stored claim. That is the committed claim. For a new manifest, it is a
 // claim with the settings of the environment on the cluster.
 func (o *Export) base(ctx context.Context, p *project.Project, committed gitManifest) (*steading.Environment, error) {
 	if committed.claim != nil {
 		e := committed.claim.DeepCopy()
 		e.UID = "committed" // The planner treats a claim without a UID as new.
+		o.protectCommitted(e)
 		return e, o.checkName(e)
 	}
 	e, err := o.stored(ctx, p)
@@ -36,7 +40,20 @@ func (o *Export) base(ctx context.Context, p *project.Project, committed gitMani
 		terminal.Sayf(o.Err, "Note: the manifest omits %s of %s, which the plugin's commands continue to manage.", strings.Join(omitted, ", "), client.NameOf(e))
 	}
 	metav1.SetMetaDataAnnotation(&e.ObjectMeta, annotationSyncOptions, confirmDeletion)
+	e.Annotations[annotationFluxPrune] = keepWhenPruned
 	return e, nil
+}
+
+// protectCommitted protects a committed claim from Flux's prune if it is protected from Argo CD's. It keeps a value that the user has
+// chosen. A check does not fail for the missing annotation, because the repository may not use Flux.
+func (o *Export) protectCommitted(e *steading.Environment) {
+	switch {
+	case !strings.Contains(e.Annotations[annotationSyncOptions], "Prune="), metav1.HasAnnotation(e.ObjectMeta, annotationFluxPrune):
+	case o.Check:
+		terminal.Say(o.Err, "Note: Flux can prune this environment. To prevent that, run this command without --check, and commit the file.")
+	default:
+		e.Annotations[annotationFluxPrune] = keepWhenPruned
+	}
 }
 
 func (o *Export) checkName(committed *steading.Environment) error {
@@ -76,7 +93,7 @@ func (o *Export) stored(ctx context.Context, p *project.Project) (*steading.Envi
 // each change. It returns the removed fields that the user may miss.
 func keepOnlySettings(e *steading.Environment) (omitted []string) {
 	maps.DeleteFunc(e.Annotations, func(key, _ string) bool {
-		return !slices.Contains([]string{names.AnnotationComposeSources, names.AnnotationComposeVolumes, names.AnnotationProtected}, key)
+		return !slices.Contains([]string{names.AnnotationComposeSources, names.AnnotationComposeVolumes, names.AnnotationProtected, names.AnnotationDefaultAccess}, key)
 	})
 	*e = steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: e.Name, UID: e.UID, Annotations: e.Annotations}, Spec: e.Spec}
 	spec := &e.Spec

@@ -63,14 +63,12 @@ func TestEveryCheckoutOfACommitGivesTheSameManifest(t *testing.T) {
 	}
 }
 
-func TestCheckAcceptsTheManifestThatV090WroteForThisCheckout(t *testing.T) {
+func TestAManifestOfV090CanBeRegenerated(t *testing.T) {
 	released, err := os.ReadFile("testdata/v0.9.0/windows-checkout.yaml")
 	c := newCheckout(t, filesWithScripts)
 	c.check(err)
 	c.write(map[string]string{manifestFile: string(released)})
-	c.wantExit(checkManifest, 1, "is out of date")
-	c.convertToWindows()
-	c.wantExit(checkManifest, 0, "as v0.9.0 wrote them", "is up to date")
-	c.write(map[string]string{"common.env": "BANNER=changed"})
-	c.wantExit(checkManifest, 1, "is out of date")
+	c.wantExit(checkManifest, 1, "is out of date: run this command without --check")
+	c.wantExit(writeManifest, 0)
+	c.wantExit(checkManifest, 0, "is up to date")
 }

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -23,6 +22,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/internal/yamlstream"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project/compose"
@@ -91,7 +91,7 @@ func dataOf(c *corev1.ConfigMap) map[string][]byte {
 // readGitManifest reads a manifest. It rejects a file with other objects, which the command would otherwise overwrite.
 func readGitManifest(file string) (gitManifest, error) {
 	var m gitManifest
-	content, err := os.ReadFile(file) //nolint:gosec // The user's own file.
+	content, err := textfile.Read(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return m, nil
 	}
@@ -108,14 +108,14 @@ func (m *gitManifest) decode(content []byte) error {
 	if before, _, found := strings.Cut("\n"+string(content), "\n<<<<<<< "); found {
 		return fmt.Errorf("it has a merge conflict in line %d", strings.Count(before, "\n")+1)
 	}
-	for documents := yamlstream.Documents(content); ; {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
+	documents, err := yamlstream.Documents(content)
+	if err != nil {
+		return err
+	}
+	for _, document := range documents {
 		var object *metav1.PartialObjectMetadata
-		if err := errors.Join(err, yaml.Unmarshal(document, &object)); err != nil {
-			return err
+		if err := yaml.Unmarshal(document, &object); err != nil {
+			return textfile.ExplainYAML(err, content)
 		}
 		switch {
 		case object == nil: // The document has only comments.
@@ -132,6 +132,7 @@ func (m *gitManifest) decode(content []byte) error {
 			return err
 		}
 	}
+	return nil
 }
 
 // encode returns the manifest as YAML. The ConfigMaps come first, so that kubectl apply creates them before the claim refers to them.
@@ -148,13 +149,6 @@ func (m *gitManifest) encode() ([]byte, error) {
 	}
 	err := terminal.Encode(out, terminal.YAML, manifest.Of(m.claim))
 	return out.Bytes(), err
-}
-
-// equals reports whether two manifests have the same encoding.
-func (m *gitManifest) equals(other gitManifest) bool {
-	own, err := m.encode()
-	others, failure := other.encode()
-	return err == nil && failure == nil && bytes.Equal(own, others)
 }
 
 func (m *gitManifest) secretInputs() (*compose.SecretInputs, error) {

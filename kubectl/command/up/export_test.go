@@ -119,6 +119,28 @@ services:
 	}
 }
 
+func TestManifestProtectsTheClaimFromFluxsPrune(t *testing.T) {
+	const protection = "    kustomize.toolkit.fluxcd.io/prune: disabled\n"
+	c := newCheckout(t, map[string]string{"compose.yaml": "name: shop\nservices: {web: {image: x}}"})
+	c.git("add", "--all")
+	c.wantExit(writeManifest, 0)
+	protected, _, _ := c.manifest()
+	if !strings.Contains(protected, protection) {
+		t.Fatalf("the claim is not protected:\n%s", protected)
+	}
+	c.write(map[string]string{manifestFile: strings.Replace(protected, protection, "", 1)})
+	c.wantExit(checkManifest, 0, "Flux can prune", "is up to date")
+	c.wantExit(writeManifest, 0)
+	if again, _, _ := c.manifest(); again != protected {
+		t.Errorf("an earlier manifest does not get the protection:\n%s", again)
+	}
+	c.write(map[string]string{manifestFile: strings.Replace(protected, "prune: disabled", "prune: enabled", 1)})
+	c.wantExit(writeManifest, 0)
+	if _, e, _ := c.manifest(); e.Annotations["kustomize.toolkit.fluxcd.io/prune"] != "enabled" {
+		t.Errorf("the user's value was replaced: %v", e.Annotations)
+	}
+}
+
 func TestManifestIsUpToDateInACheckoutWithAnotherName(t *testing.T) {
 	const services = "services: {web: {image: x, environment: ['PROJECT=${COMPOSE_PROJECT_NAME}']}}"
 	c := newCheckout(t, map[string]string{"compose.yaml": services})
@@ -259,38 +281,6 @@ func TestManifestKeepsTheSettingsThatUpRemembers(t *testing.T) {
 	c.wantExit(writeManifest, 0, "is up to date")
 	if now, _, _ := c.manifest(); now != edited {
 		t.Errorf("a manifest that is up to date was rewritten:\n%s", now)
-	}
-}
-
-func TestManifestRecordsCorrectionsOnlyIfItSetsTheState(t *testing.T) {
-	c := newCheckout(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x}}}"})
-	c.wantExit("up", 0)
-	c.wantExit(writeManifest, 0, "takes its settings from the environment")
-	c.wantExit(checkManifest, 0, "is up to date")
-	c.write(map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, ulimits: {core: 0}}}}"})
-	c.wantExit(writeManifest, 0)
-	text, e, _ := c.manifest()
-	if strings.Contains(text, "has07") || len(e.Spec.Services[0].Ulimits) != 1 {
-		t.Errorf("want the new ulimits, and no record of corrections:\n%s", text)
-	}
-
-	c.write(map[string]string{manifestFile: strings.Replace(text, "\nspec:\n", "\nspec:\n  state: Running\n", 1)})
-	c.wantExit(writeManifest, 0)
-	if text, _, _ := c.manifest(); !strings.Contains(text, `"has07":true`) {
-		t.Errorf("a manifest with spec.state has no record of corrections:\n%s", text)
-	}
-}
-
-func TestManifestThatRecordsCorrectionsStaysUpToDate(t *testing.T) {
-	c := newCheckout(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, ulimits: {core: 0}}, db: {image: z}}}"})
-	c.wantExit(writeManifest, 0)
-	text, _, _ := c.manifest()
-	// v0.7.0 and v0.8.0 wrote the key for each service.
-	c.write(map[string]string{manifestFile: strings.ReplaceAll(text, `{"files":["compose.yaml"]}`, `{"files":["compose.yaml"],"has07":true}`)})
-	c.wantExit(checkManifest, 0, "is up to date")
-	c.wantExit(writeManifest+" --memory 3Gi", 0, "Wrote")
-	if text, _, _ := c.manifest(); strings.Count(text, `"has07":true`) != 2 {
-		t.Errorf("the rewritten manifest has lost a record of corrections:\n%s", text)
 	}
 }
 

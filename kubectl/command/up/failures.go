@@ -87,6 +87,9 @@ func (p *deployPlan) selectedRun(e *steading.Environment) bool {
 func (r *rollout) checkFailed(e *steading.Environment) error {
 	for _, s := range failedServices(e) {
 		if r.selection.has(s.Name) && r.mode == modeUp {
+			if r.private != nil { // The message can quote the service's output.
+				return fmt.Errorf("service %s has failed: run kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
+			}
 			return fmt.Errorf("service %s has failed (%s): run kubectl steading logs %s %[1]s", s.Name, s.Message, client.NameOf(e))
 		}
 		terminal.Sayf(r.Err, "Note: %s has failed, and this \"up\" does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))

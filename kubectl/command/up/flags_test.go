@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl"
 	"github.com/steading-dev/steading/kubectl/command/composecompat"
 	"github.com/steading-dev/steading/test/harness/slow"
@@ -123,7 +123,7 @@ services:
 }
 
 // varying matches what differs between two runs of the same command: times, durations, ports, keys, drafts and temporary folders.
-var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b[\d.]+m?s\b|age1\w+|plan-\w+|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b`)
+var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b[\d.]+m?s\b|age1\w+|plan-\w+|steading-context\d+|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b`)
 
 // behavior runs a command on a new cluster, and returns its exit code, its output and its requests.
 func behavior(t *testing.T, line string, before func(*cluster)) string {

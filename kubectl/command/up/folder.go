@@ -51,6 +51,32 @@ func volumesOf(e *steading.Environment) (all []string) {
 	return all
 }
 
+// bindingOf returns how bind mounts are translated for an environment.
+func bindingOf(e *steading.Environment, synced bool) compose.Binding {
+	return compose.Binding{Synced: synced, Volumes: volumesOf(e), Unsynced: unsyncedPathsOf(e), VolumeNames: volumeNamesOf(e)}
+}
+
+// unsyncedPathsOf returns the paths on [names.MountsVolume] that an environment mounts.
+func unsyncedPathsOf(e *steading.Environment) (all []string) {
+	for _, c := range e.Spec.Containers() {
+		for _, m := range c.Mounts {
+			if m.Volume == names.MountsVolume {
+				all = append(all, m.SubPath)
+			}
+		}
+	}
+	return all
+}
+
+// hasUnsyncedFiles reports whether an environment copies files of the project to [names.MountsVolume].
+func hasUnsyncedFiles(e *steading.Environment) bool {
+	fromImage := func(m steading.Mount) bool { return m.Volume == names.MountsVolume && m.FollowsImage }
+	fromSecret := func(f steading.File) bool { return strings.HasPrefix(f.Path, names.InitialFiles+"/") }
+	return slices.ContainsFunc(e.Spec.Containers(), func(c steading.Container) bool {
+		return slices.ContainsFunc(c.Mounts, fromImage) || slices.ContainsFunc(c.Files, fromSecret)
+	})
+}
+
 // sayLeavingVolumes prints a warning for each existing volume that the services will no longer mount.
 func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 	for _, v := range stored.Spec.Volumes {
@@ -145,8 +171,9 @@ func (f *projectFolder) sizeIn(e *steading.Environment) steading.Bytes {
 	}
 	had := cmp.Or(steading.SyncedVolume(e.Spec.Volumes), &steading.Volume{}).Size
 	current := cmp.Or(had, steading.DefaultVolumeSize).Quantity().Value()
-	gibibytes := (2*f.tree.Bytes+copies)>>30 + 1
-	if f.tree.Bytes+copies <= current*3/4 || gibibytes<<30 <= current {
+	files := f.tree.VolumeBytes()
+	gibibytes := (2*files+copies)>>30 + 1
+	if files+copies <= current*3/4 || gibibytes<<30 <= current {
 		return had
 	}
 	return steading.Bytes(strconv.FormatInt(gibibytes, 10) + "Gi")

@@ -1,8 +1,6 @@
 package up
 
 import (
-	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -125,7 +123,7 @@ type secretSwitches struct {
 func (pl *planner) switchedSecrets(p *deployPlan) secretSwitches {
 	s := secretSwitches{toSupplied: map[string]bool{}, toGenerated: map[string]bool{}, edited: map[string]bool{}}
 	inUse, records := compose.SecretUseOf(p.stored), sourcesOf(p.stored)
-	for _, c := range p.stored.Spec.Containers() { // An earlier release has written no records.
+	for _, c := range p.stored.Spec.Containers() { // The claim may have no records.
 		inUse.Generated = append(inUse.Generated, generatedIn(settingsOf(c, pl.storedSecret))...)
 	}
 	selected := slices.DeleteFunc(p.claim.Spec.Containers(), func(c steading.Container) bool { return !p.selection.has(c.Name) })
@@ -177,17 +175,4 @@ func generatedIn(settings map[string]setting) (variables []string) {
 		variables = append(variables, generatedsecrets.In(s.text)...)
 	}
 	return variables
-}
-
-// confirmSwitchedSecrets prompts before a secret switches between a generated and a supplied value. Without a terminal, the switch proceeds,
-// because scripts rely on supplying values.
-func (op *operation) confirmSwitchedSecrets(ctx context.Context, p *deployPlan) error {
-	if !p.switchesSecrets || op.confirmed || op.IsDryRun() || op.mode.inWatch() || !canAsk(op.Streams) {
-		return nil
-	}
-	agreed, err := op.Confirm(ctx, "Replace the value?")
-	if err == nil && !agreed {
-		return errors.New("nothing was changed")
-	}
-	return err
 }

@@ -6,7 +6,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
 // An inputReader reads the inputs of a [planner] from the project's files and from the cluster. It writes to neither.
@@ -59,6 +58,7 @@ func (r *inputReader) readFor(ctx context.Context, p *project.Project, stored *s
 	r.bind(ctx, p, stored)
 	return &planner{
 		Flags: flags, mode: r.mode, project: p, stored: stored, images: images, bystanders: bystanders, largest: largest, inspect: inspect, amend: r.Amend,
+		plugin:           r.Caller.PluginVersion,
 		recordsSources:   r.DryRun != client.DryRunClient && r.Project == nil && !r.mode.inWatch(),
 		recordsSecretUse: r.DryRun != client.DryRunClient && r.Project == nil,
 	}, nil
@@ -95,11 +95,11 @@ func (r *inputReader) bind(ctx context.Context, p *project.Project, e *steading.
 	if p.Compose == nil {
 		return
 	}
-	volumes := volumesOf(e)
+	binding := bindingOf(e, r.syncs(p, e))
 	if from := e.Spec.From; e.UID == "" && from != nil && r.DryRun != client.DryRunClient { // Restored data uses the volume names of the source environment.
 		if source, err := client.Get[steading.Environment](ctx, r.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
-			volumes = volumesOf(source)
+			binding.Volumes, binding.Unsynced = volumesOf(source), unsyncedPathsOf(source)
 		}
 	}
-	p.Compose.Bind(compose.Binding{Synced: r.syncs(p, e), Volumes: volumes, VolumeNames: volumeNamesOf(e)})
+	p.Compose.Bind(binding)
 }

@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
@@ -193,36 +191,7 @@ func TestNoDepsStartsOnlyTheNamedServices(t *testing.T) {
 	}
 }
 
-func TestRetryLimitIsPostponedForAServiceOfAnEarlierRelease(t *testing.T) {
-	c := newJobsCluster(t)
-	limited := func() string {
-		var all strings.Builder
-		for _, s := range c.shop().Spec.Services {
-			if s.Retries != nil {
-				all.WriteString(s.Name + " ")
-			}
-		}
-		return all.String()
-	}
-	c.predatesRetries = true
-	c.want("up", "shop: db seed tests", "seed, tests is retried without limit, since this platform is older")
-	c.predatesRetries = false
-	c.edit(func(e *steading.Environment) { delete(e.Annotations, names.AnnotationComposeSources) })
-	for range 2 {
-		if c.want("up", "shop: db seed tests", "seed, tests is retried without limit, as before the upgrade"); limited() != "" {
-			t.Fatalf("up has changed %s", limited())
-		}
-	}
-	if c.want("up --force-recreate seed", "shop: db seed tests"); limited() != "seed " {
-		t.Errorf("the services with a limit are %q", limited())
-	}
-	c.write(map[string]string{"compose.yaml": strings.Replace(jobsFile, "[it]", "[more]", 1)})
-	if c.want("up", "shop: db seed tests"); limited() != "seed tests " {
-		t.Errorf("the services with a limit are %q", limited())
-	}
-}
-
-func TestOtherCorrectionsWaitForTheServicesNextChange(t *testing.T) {
+func TestRunRefusesAVariableThatNeedsTheImagesValueAgain(t *testing.T) {
 	const file = `name: shop
 x-any: &any {image: "${APP_IMAGE}", entrypoint: [run], command: [it]}
 services:
@@ -231,27 +200,6 @@ services:
 `
 	c := newCluster(t, map[string]string{"compose.yaml": file})
 	c.want("up", "shop: db tests")
-	corrected := c.shop().Spec
-	c.edit(func(e *steading.Environment) {
-		delete(e.Annotations, names.AnnotationComposeSources)
-		for i, s := range e.Spec.Services {
-			e.Spec.Services[i] = steading.Service{Name: s.Name, Image: s.Image, Command: s.Command, Args: s.Args, Ports: s.Ports, Links: s.Links}
-		}
-	})
-	released := c.shop().Spec
-	for range 2 {
-		c.want("up", "shop: db tests", "pre_stop of db does not run", "in tests, a variable without a value keeps", "tests is restarted after it has exited with 0")
-		if diff := cmp.Diff(released, c.shop().Spec); diff != "" {
-			t.Fatalf("up has changed the claim:\n%s", diff)
-		}
-	}
-	if c.command("run tests -- true", "if the image sets NOT_SET_ANYWHERE") == "" {
-		t.Error("run takes a postponed correction for a difference")
-	}
-	c.want("up --force-recreate", "shop: db tests")
-	if diff := cmp.Diff(corrected, c.shop().Spec); diff != "" {
-		t.Errorf("recreated services are missing corrections:\n%s", diff)
-	}
 	c.write(map[string]string{"compose.yaml": strings.Replace(file, "NOT_SET_ANYWHERE", "", 1)})
 	if c.command("run tests -- true", "tests differs from the last \"up\" in these settings: environment") != "" {
 		t.Error("the command has run without the image's value")
@@ -332,13 +280,6 @@ func TestWaitTimeoutLimitsTheWaitForTheServices(t *testing.T) {
 
 func TestAnAttachedUpNeverReturnsTheExitCodeOfThePreviousVersion(t *testing.T) {
 	c := newJobsCluster(t)
-	c.predatesRetries = true
-	c.want("up", "shop: db seed tests")
-	c.exits["tests"] = 0
-	t.Setenv("APP_IMAGE", "other")
-	c.wantExit("up --exit-code-from tests", 1, "run kubectl steading down first")
-
-	c = newJobsCluster(t)
 	c.want("up", "shop: db seed tests")
 	c.exits["tests"] = 0
 	c.edit(func(e *steading.Environment) {

@@ -35,6 +35,15 @@ func (r *inputReader) readNetwork(ctx context.Context, e *steading.Environment) 
 	return s, err
 }
 
+// blocksOutbound reports whether the environment, with the flags applied, can connect to nothing outside itself.
+func (pl *planner) blocksOutbound() bool {
+	e := pl.stored.DeepCopy()
+	_ = pl.Settings.Apply(e) // [planner.claim] reports the error.
+	network := allowlist.Apply(e.Spec.Network, pl.Settings.Tenant).Network
+	list := network.GetEgress()
+	return list != nil && list.Mode != steading.EgressAudit && len(list.Presets)+len(list.Hosts)+len(network.Allow) == 0
+}
+
 // noteNetwork notes the network rules that the flags do not show.
 func (pl *planner) noteNetwork(p *deployPlan) {
 	if pl.mode != modeUp {

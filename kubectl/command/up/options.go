@@ -3,6 +3,7 @@ package up
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -28,8 +29,11 @@ type Options struct {
 	// Guard is an optional wrapper around the function that writes the Secrets and the claim. It may return an error instead of calling
 	// that function.
 	Guard func(ctx context.Context, write func() error) error
+	// Details, if set, receives the output that can quote a service's log: the progress, the full cause of a failure, and the last log lines.
+	// Err and the returned error then have only the cause without that output, so that they can be published.
+	Details io.Writer
 
-	// confirmed skips the prompt before a secret switches.
+	// confirmed skips the prompts before a secret switches, and before an upgrade restarts a server.
 	confirmed bool
 }
 
@@ -159,6 +163,8 @@ func (o *Options) forGit() bool {
 //   - A manifest for git, because no files are sent to its environment.
 //   - A preview, because it runs the images that it is given.
 //   - A dev container, because it has its own git clone.
+//   - An environment that keeps the project's files on the volume of the writable mounts, unless --watch requests the sync. The synced
+//     volume would not have what the services wrote among those files.
 func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
 	return !o.forGit() && o.wouldSync(p, e)
 }
@@ -168,7 +174,7 @@ func (o *Options) wouldSync(p *project.Project, e *steading.Environment) bool {
 	if o.NoSync || o.SecretOnly || p.Compose == nil || p.DevContainer != nil {
 		return false
 	}
-	return len(o.Images) == 0 || o.Watch || steading.SyncedVolume(e.Spec.Volumes) != nil
+	return o.Watch || steading.SyncedVolume(e.Spec.Volumes) != nil || len(o.Images) == 0 && !hasUnsyncedFiles(e)
 }
 
 // givenImages returns the images of --image, by service.

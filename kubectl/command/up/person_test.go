@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/client/gitops"
 	"github.com/steading-dev/steading/internal/client/power"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
 )
@@ -27,6 +27,8 @@ type deployPlan struct {
 	earlierExits []containercmd.Exit
 	// switchesSecrets is true if a secret switches between a generated and a supplied value.
 	switchesSecrets bool
+	// losesMemory is true if an upgrade of Steading restarts a server that has data in memory.
+	losesMemory bool
 	// notes explain the decisions that the user may not expect.
 	notes notes
 }
@@ -39,7 +41,7 @@ func (pl *planner) plan(t translation, e *steading.Environment, earlierExits []c
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRollbackNotBefore, *rollbackTime())
 	}
 	pl.requestRestarts(p)
-	pl.postpone(p)
+	pl.noteUpgrade(p)
 	pl.noteMissingDumps(p)
 	pl.recordSources(p)
 	pl.recordSecretUse(p)

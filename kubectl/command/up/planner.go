@@ -38,8 +38,10 @@ type planner struct {
 	recordsSources bool
 	// recordsSecretUse is false for a preview, and for a client dry run, whose manifest must not depend on the user's variables.
 	recordsSecretUse bool
-	// writesManifest is true if the claim is written to a committed manifest.
-	writesManifest bool
+	// keepsServices is true if the translation is only compared with the stored claim, and is not deployed.
+	keepsServices bool
+	// plugin is the version of this plugin.
+	plugin string
 	// storedSecret is the data of the services' Secret on the cluster. It is nil if the Secret was not read.
 	storedSecret map[string][]byte
 }
@@ -60,7 +62,8 @@ func (pl *planner) translate() (translation, error) {
 	case p.Compose != nil:
 		stack = compose.Translate(p.Compose, compose.Options{
 			Tenant: client.TenantOf(e), Name: e.Name, Images: pl.images, Runtime: p.Runtime(), Expose: pl.Expose, Forwarded: pl.Watch || pl.InCI, Inspect: pl.inspect,
-			OwnImages: pl.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(pl.images)), pl.isImageGiven),
+			NoOutbound: pl.keepsServices || pl.SecretOnly || pl.blocksOutbound(),
+			OwnImages:  pl.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(pl.images)), pl.isImageGiven),
 		})
 	case len(pl.Expose) > 0:
 		return translation{}, errors.New("--expose names a service, but there is no compose file")

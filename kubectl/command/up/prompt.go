@@ -2,7 +2,9 @@ package up
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -108,4 +110,25 @@ func linesOf(text []byte) (all []string) {
 		all = append(all, strings.TrimSuffix(line, "\n")+"\n")
 	}
 	return all
+}
+
+// confirmPlan prompts before a secret switches between a generated and a supplied value, and before an upgrade restarts a server that has
+// data in memory. Without a terminal, the plan proceeds after its warnings, because scripts cannot answer.
+func (op *operation) confirmPlan(ctx context.Context, p *deployPlan) error {
+	if op.confirmed || op.IsDryRun() || op.mode.inWatch() || !canAsk(op.Streams) {
+		return nil
+	}
+	var questions []string
+	if p.switchesSecrets {
+		questions = append(questions, "Replace the value?")
+	}
+	if p.losesMemory {
+		questions = append(questions, "Restart the services?")
+	}
+	for _, question := range questions {
+		if agreed, err := op.Confirm(ctx, question); err != nil || !agreed {
+			return cmp.Or(err, errors.New("nothing was changed"))
+		}
+	}
+	return nil
 }

@@ -1,20 +1,21 @@
 package up_test
 
 import (
-	"os"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// newRecipes has databases that v0.9.0 did not dump. OPTOUT stands for the key that results in the claim of that release.
+// newRecipes has databases whose recipes need a password or a port. OPTOUT stands for the key that turns a recipe off.
 const newRecipes = `name: shop
 services:
   cache: {image: "redis:7", command: "redis-server --requirepass ${PW}", volumes: ["cache:/data"] OPTOUT}
@@ -22,49 +23,21 @@ services:
 volumes: {cache: {}, db: {}}
 `
 
-func recipeFiles(released bool) map[string]string {
+func recipeFiles(optsOut bool) map[string]string {
 	optOut := ""
-	if released {
+	if optsOut {
 		optOut = ", x-steading: {stores: []}"
 	}
 	return map[string]string{"compose.yaml": strings.ReplaceAll(newRecipes, " OPTOUT", optOut), ".env": "PW=hunter22\n"}
 }
 
-func TestANewRecipeDoesNotChangeTheClaimOfV09(t *testing.T) {
+func TestARunningDatabaseGetsANewRecipeAtOnce(t *testing.T) {
 	c := newCluster(t, recipeFiles(true))
 	c.wantExit("up acme/shop", 0)
-	c.edit(func(e *steading.Environment) {
-		e.Annotations[names.AnnotationComposeSources] = strings.ReplaceAll(e.Annotations[names.AnnotationComposeSources], `,"ownStores":true`, "")
-	})
-	released := c.shop().Spec.DeepCopy()
 	c.write(recipeFiles(false))
-	for range 2 {
-		c.wantExit("up acme/shop", 0, "backups have no dump of cache, db, as before the upgrade")
-		if diff := cmp.Diff(released, &c.shop().Spec); diff != "" {
-			t.Errorf("up has changed the claim, which would deploy the new chart:\n%s", diff)
-		}
-	}
-	c.wantExit("up acme/shop --force-recreate", 0)
+	c.wantExit("up acme/shop", 0, "This changes and restarts cache")
 	if cache, db := c.shop().Spec.Services[0], c.shop().Spec.Services[1]; len(cache.Stores) != 1 || len(db.Stores) != 1 {
 		t.Errorf("want a recipe for both, have %+v and %+v", cache, db)
-	}
-}
-
-func TestANewRecipeRestartsNoService(t *testing.T) {
-	c := newCluster(t, recipeFiles(true))
-	c.wantExit("up acme/shop", 0)
-	c.write(recipeFiles(false))
-	for range 2 {
-		if out := c.wantExit("up acme/shop", 0, "backups have no dump of cache, as before the upgrade"); strings.Contains(out, "restarts") {
-			t.Errorf("up announces a restart:\n%s", out)
-		}
-	}
-	if cache, db := c.shop().Spec.Services[0], c.shop().Spec.Services[1]; len(cache.Stores) > 0 || len(cache.Env) != 1 || len(db.Stores) != 1 {
-		t.Errorf("want a recipe only for db, have %+v and %+v", cache, db)
-	}
-	c.wantExit("up acme/shop --force-recreate", 0)
-	if cache := c.shop().Spec.Services[0]; len(cache.Stores) != 1 || len(cache.Env) != 2 {
-		t.Errorf("want a recipe and its password, have %+v", cache)
 	}
 }
 
@@ -76,32 +49,41 @@ func TestUpExplainsAMissingDumpOnce(t *testing.T) {
 	}
 }
 
-func TestUpNamesTheDataThatACopyHasNotReceived(t *testing.T) {
+func TestUpAndCloneFailIfACopyHasNotReceivedItsData(t *testing.T) {
 	c := newCluster(t, map[string]string{"compose.yaml": `{name: shop, services: {web: {image: x}}}`})
 	c.stored = func(map[string]string) {
-		if e := c.claims["shop"]; e != nil {
+		for _, e := range c.claims {
 			e.Status.SetConditions(xpv2.Condition{
 				Type: steading.ConditionRestored, Status: corev1.ConditionTrue, Reason: steading.ReasonPartiallyRestored, Message: "restored; db is not restored",
 			})
 		}
 	}
+	c.wantExit("up acme/shop", 1) // The up that creates the environment has waited for its data.
 	c.wantExit("up acme/shop", 0)
-	c.wantExit("up acme/shop --data-from seed", 0, "Warning: shop was restored; db is not restored")
+	c.wantExit("up acme/shop --data-from seed", 1, "shop does not have all of its data: it was restored; db is not restored", "restore acme/shop --data-from")
+
+	claim, err := json.Marshal(c.shop())
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.intercept = func(w http.ResponseWriter, r *http.Request) bool {
+		listsBackups := path.Base(r.URL.Path) == "tenantexports"
+		if listsBackups {
+			_, _ = fmt.Fprintf(w, `{"items": [{"metadata": {"name": "nightly"}, "status": {"environments": [
+				{"name": "shop", "phase": "Complete", "dataAt": "2026-01-01T00:00:00Z", "claim": %q}]}}]}`, claim)
+		}
+		return listsBackups
+	}
+	c.wantExit("clone acme/shop twin --from nightly", 1, "twin does not have all of its data", "restore acme/twin --data-from shop")
 }
 
-func TestManifestCheckAcceptsOnlyMissingRecipes(t *testing.T) {
+func TestANewRecipeNeedsNoNewKeyInTheSecretOfAManifest(t *testing.T) {
 	c := newCheckout(t, recipeFiles(true))
 	c.wantExit(writeManifest, 0)
 	c.write(recipeFiles(false))
-	c.wantExit(checkManifest, 0, "backups can now dump cache, db")
-
-	text, _, _ := c.manifest()
-	if err := os.WriteFile(manifestFile, []byte(strings.Replace(text, "redis:7", "redis:6", 1)), 0o644); err != nil {
-		t.Fatal(err)
-	}
 	c.wantExit(checkManifest, 1, "is out of date")
-
-	c.wantExit(writeManifest, 0, "cache gets a variable with its password")
+	text, _, _ := c.manifest()
+	c.wantExit(writeManifest, 0)
 	keys := regexp.MustCompile(`key: env\.cache\.\w+`)
 	if now, e, _ := c.manifest(); len(e.Spec.Services[0].Stores) != 1 || keys.FindAllString(now, -1)[1] != keys.FindString(text) {
 		t.Errorf("want a recipe that needs no new key:\n%s", now)

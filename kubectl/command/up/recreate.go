@@ -73,13 +73,15 @@ func mayExit(c steading.Container) bool { return c.Once || c.Restart == steading
 // has acted on them.
 func (r *rollout) awaitRestarts(ctx context.Context) error {
 	stored, e := r.stored, r.claim
-	wait := containercmd.RestartOptions{Services: r.restarts.containers, Timeout: r.ChangeTimeout(), Progress: r.Err}
+	wait := containercmd.RestartOptions{Services: r.restarts.containers, Timeout: r.ChangeTimeout(), Progress: r.details()}
 	failureCleared := func(ctx context.Context) (bool, error) {
 		now, err := client.Get[steading.Environment](ctx, r.Caller, client.RefOf(e))
 		return err == nil && !r.restarts.anyFailed(now), err
 	}
 	retriesStart := r.retriesStart()
 	switch {
+	case len(enlargedVolumes(stored, e)) > 0: // A new pod may crash until the expansion has finished, which only the status accounts for.
+		return nil
 	case retriesStart:
 		// Once the status describes the new attempt, awaitServices takes over, because only the status reports an overdue ready check.
 		wait.Enough = func() bool {

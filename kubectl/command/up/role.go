@@ -9,6 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 )
 
 // A role determines whether the caller is a member or an owner of the tenant. It tries to read the stack's Secret, which only owners may
@@ -29,7 +30,7 @@ type secretAnswer struct {
 
 func (r *role) isMember(ctx context.Context, e *steading.Environment) bool {
 	if r.member == nil {
-		ref := secretRef(e, names.ComposeSecret(e.Name))
+		ref := applyenv.SecretRef(e, names.ComposeSecret(e.Name))
 		secret, err := r.getSecret(ctx, ref)
 		r.ahead = &secretAnswer{ref, secret, err}
 		r.member = new(err != nil && !kerrors.IsNotFound(err) && r.caller.InTeam(ctx, e.Namespace))
@@ -43,8 +44,4 @@ func (r *role) getSecret(ctx context.Context, ref client.Ref) (*corev1.Secret, e
 		return a.secret, a.err
 	}
 	return client.Get[corev1.Secret](ctx, r.caller, ref)
-}
-
-func secretRef(e *steading.Environment, name string) client.Ref {
-	return client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: e.Namespace, Name: name}
 }

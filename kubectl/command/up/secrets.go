@@ -7,15 +7,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
@@ -71,7 +69,7 @@ func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.St
 	return nil
 }
 
-func (s composeSecrets) ref(name string) client.Ref { return secretRef(s.of, name) }
+func (s composeSecrets) ref(name string) client.Ref { return applyenv.SecretRef(s.of, name) }
 
 // read returns the data of a Secret, or nil if the Secret does not exist.
 func (s composeSecrets) read(ctx context.Context, name string) (data map[string][]byte, _ error) {
@@ -95,7 +93,7 @@ func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced
 		return ofServices || ofRuntime, errors.Join(err, failure)
 	}
 	err := s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
-	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Keys left by failed changes may have filled the Secret.
+	if kerrors.IsInvalid(err) && s.prune(ctx, func() bool { return true }) == nil { // Keys left by failed changes may have filled the Secret.
 		err = s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	}
 	return false, errors.Join(err, s.write(ctx, names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret, true))
@@ -122,10 +120,9 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	}
 	switch {
 	case old == nil:
-		labels := map[string]string{names.LabelComposeOf: s.of.Name}
-		err = s.caller.Create(ctx, s.ref(name), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}, Data: changes})
+		err = s.caller.Create(ctx, s.ref(name), applyenv.NewSecret(s.of, name, changes))
 	case s.claimFollows || s.of.UID == "":
-		err = s.caller.Patch(ctx, s.ref(name), map[string]any{"data": changes, "metadata": map[string]any{"annotations": writtenNow()}})
+		err = s.caller.Patch(ctx, s.ref(name), map[string]any{"data": changes, "metadata": map[string]any{"annotations": applyenv.WrittenNow()}})
 	case len(changes) > 0:
 		err = s.caller.Patch(ctx, s.ref(name), map[string]any{"data": changes})
 	}
@@ -135,38 +132,20 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	return nil
 }
 
-// writtenNow returns the annotations of a Secret that no claim refers to yet. Without them, the platform would delete the Secret as the
-// leftover of an earlier environment with the same name.
-func writtenNow() map[string]string {
-	return map[string]string{names.AnnotationWrittenAt: time.Now().UTC().Format(time.RFC3339)}
-}
-
-// replace writes a whole Secret without reading it, and reports whether the Secret changed. It detects a change by comparing the
-// resourceVersion from a dry run with the resourceVersion after the write. Only a real change increments the resourceVersion.
+// replace writes a whole Secret without reading it, and reports whether the Secret changed.
 func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) (changed bool, _ error) {
 	if len(data) == 0 {
 		return false, nil
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{names.LabelComposeOf: s.of.Name}}, Data: data}
+	secret := applyenv.NewSecret(s.of, name, data)
 	if s.claimFollows {
-		secret.Annotations = writtenNow()
+		secret.Annotations = applyenv.WrittenNow()
 	}
-	before, dryRun := secret.DeepCopy(), s.ref(name)
-	dryRun.DryRun = true
-	err := s.caller.Replace(ctx, dryRun, before)
-	if kerrors.IsNotFound(err) {
-		err = s.caller.Create(ctx, s.ref(name), secret)
-	} else if err == nil {
-		err = s.caller.Replace(ctx, s.ref(name), secret)
-	}
-	if err != nil {
-		return false, fmt.Errorf("cannot write the Secret %s: %w", name, err)
-	}
-	return secret.ResourceVersion != before.ResourceVersion, nil
+	return applyenv.ReplaceSecret(ctx, s.caller, s.of, secret)
 }
 
-// prune removes the keys that no claim of the tenant refers to.
-func (s composeSecrets) prune(ctx context.Context) error {
+// prune removes the keys that no claim of the tenant refers to, unless isFinal reports that the previous version may return.
+func (s composeSecrets) prune(ctx context.Context, isFinal func() bool) error {
 	if s.prefix != "" {
 		return nil
 	}
@@ -181,7 +160,7 @@ func (s composeSecrets) prune(ctx context.Context) error {
 			delete(unused, reference.Key)
 		}
 	}
-	if err != nil || len(unused) == 0 {
+	if err != nil || len(unused) == 0 || !isFinal() {
 		return err
 	}
 	for key := range unused {
@@ -199,7 +178,8 @@ func (s composeSecrets) remove(ctx context.Context) error {
 	for _, name := range []string{s.prefix + names.ComposeSecret(s.of.Name), s.prefix + names.ComposeRuntimeSecret(s.of.Name)} {
 		used := slices.ContainsFunc(claims, func(e *steading.Environment) bool {
 			inRuntime := e.Spec.Runtime != nil && slices.Contains(e.Spec.Runtime.EnvFrom, steading.VariablesFrom{Kind: "Secret", Name: name})
-			return e.Name != s.of.Name && (inRuntime || len(compose.References(e.Spec, name)) > 0)
+			isOther := e.Name != s.of.Name || e.UID != s.of.UID // A new environment may already have taken the name.
+			return isOther && (inRuntime || len(compose.References(e.Spec, name)) > 0)
 		})
 		if !used {
 			err = errors.Join(err, s.caller.Delete(ctx, s.ref(name)))

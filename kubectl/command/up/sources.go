@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"maps"
 	"path/filepath"
-	"slices"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -20,23 +19,16 @@ type source struct {
 	ImageGiven bool `json:"imageGiven,omitempty"`
 	// BaseImage is the image to which up has added the service's bind mounts as a layer.
 	BaseImage string `json:"baseImage,omitempty"`
-	// Postponed is true while one of [correctionsOf06] is omitted from the claim to avoid a restart.
-	Postponed bool `json:"postponed,omitempty"`
-	// Corrected is true if none of [correctionsOf07] is omitted from the claim. Releases before v0.7.0 do not set it.
-	//
-	// Committed manifests contain the key, so it must not change. For further corrections, add one integer, revision, instead of a key per
-	// release. Keep reading and writing both booleans, because released plugins drop unknown keys.
-	Corrected bool `json:"has07,omitempty"`
 	// NoDump is true once up has explained why the service's database gets no recipe. Manifests do not contain it.
 	NoDump bool `json:"noDump,omitempty"`
-	// OwnStores is true if the compose file specifies the service's stores. Manifests do not contain it.
-	OwnStores bool `json:"ownStores,omitempty"`
+	// Plugin is the version of the plugin that last changed the environment's services. Manifests do not contain it.
+	Plugin string `json:"plugin,omitempty"`
 
 	compose.SecretUse
 }
 
-// sourcesOf returns the source record of each service, keyed by the service's name in the claim. A claim written by an earlier release has
-// no records.
+// sourcesOf returns the source record of each service, keyed by the service's name in the claim. A claim may have no
+// records.
 func sourcesOf(e *steading.Environment) map[string]source {
 	var all map[string]source
 	if json.Unmarshal([]byte(e.Annotations[names.AnnotationComposeSources]), &all) != nil || all == nil {
@@ -57,12 +49,14 @@ func (pl *planner) recordSources(p *deployPlan) {
 	}
 	for written, name := range stack.Names {
 		if _, exists := all[name]; exists && p.selection.has(name) {
-			claimed, translated := containerOf(e, name).Service, containerIn(stack, name).Service
-			all[name] = source{
+			record := source{
 				Files: filesOf(pl.project), ImageGiven: pl.isImageGiven(written), BaseImage: baseImageOf(pl.project, written),
-				Postponed: correctionsOf06.areMissing(claimed, translated), Corrected: !correctionsOf07.areMissing(claimed, translated),
-				NoDump: stack.Dumps[name].Obstacle != "", OwnStores: hasOwnStores(stack, name),
+				NoDump: stack.Dumps[name].Obstacle != "", Plugin: before[name].Plugin,
 			}
+			if p.changesServices() {
+				record.Plugin = pl.plugin
+			}
+			all[name] = record
 		}
 	}
 	setSources(e, all)
@@ -72,11 +66,6 @@ func (pl *planner) recordSources(p *deployPlan) {
 func setSources(e *steading.Environment, all map[string]source) {
 	text, _ := json.Marshal(all) //nolint:errchkjson // The records contain only strings and booleans.
 	e.Annotations[names.AnnotationComposeSources] = string(text)
-}
-
-// recordsCorrected reports whether a claim has a record with [source.Corrected].
-func recordsCorrected(e *steading.Environment) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(sourcesOf(e))), func(s source) bool { return s.Corrected })
 }
 
 // editSources changes all records of a claim.

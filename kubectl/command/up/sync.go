@@ -80,12 +80,14 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 		return nil, fmt.Errorf("there is no environment %s: run kubectl steading up", name)
 	case p.DevContainer != nil:
 		return nil, errors.New("a dev container uses a clone or a copy of the project, and cannot be synced: edit its files with kubectl steading code")
+	case steading.SyncedVolume(e.Spec.Volumes) == nil && hasUnsyncedFiles(e):
+		return nil, fmt.Errorf("%s was deployed without sync: run kubectl steading up to deploy your edits, or up --watch to start syncing", name)
 	case steading.SyncedVolume(e.Spec.Volumes) == nil:
 		return nil, fmt.Errorf("%s has no copy of the project directory: give a service a bind mount or develop.watch, and run kubectl steading up", name)
 	case e.Spec.State != steading.StateRunning:
 		return nil, fmt.Errorf("%s is stopped: run kubectl steading up, which sends the files too", name)
 	}
-	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e), VolumeNames: volumeNamesOf(e)})
+	p.Compose.Bind(bindingOf(e, true))
 	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
 		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // Fail, so that a typo does not silently disable an ignore list.

@@ -113,7 +113,7 @@ func (op *operation) run(ctx context.Context, p *project.Project) error {
 		return err
 	}
 	planned.notes.print(op.Err)
-	if err := op.confirmSwitchedSecrets(ctx, planned); err != nil {
+	if err := op.confirmPlan(ctx, planned); err != nil {
 		return err
 	}
 	sayWhatChanges(op.Err, planned.stored, planned.claim, op.IsDryRun())
@@ -221,7 +221,7 @@ func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) err
 	if err := d.start(); err != nil {
 		return err
 	}
-	if err := d.validate(ctx, pl); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
+	if _, err := d.write(ctx, true); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
 		return err
 	}
 	if op.DryRun == client.DryRunServer {
@@ -237,15 +237,16 @@ func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) err
 	if err != nil || !op.Wait {
 		return err
 	}
-	r := &rollout{Writer: op.Writer, deployPlan: d.deployPlan, flags: op.Flags, mode: op.mode, began: d.began}
+	r := &rollout{Writer: op.Writer, deployPlan: d.deployPlan, flags: op.Flags, mode: op.mode, began: d.began, private: op.Details}
 	if op.Abort.enabled() {
 		return (&attachment{rollout: r}).runUntilExit(ctx)
 	}
+	r.UntilListening = op.mode == modeUp && !op.InCI && !op.Watch
 	e, err := r.await(ctx)
 	if err != nil {
 		return err
 	}
-	if err := d.secrets.prune(ctx); err != nil {
+	if err := d.secrets.prune(ctx, func() bool { return r.isFinal(ctx) }); err != nil {
 		terminal.Say(op.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
 	}
 	if op.mode == modeRun {

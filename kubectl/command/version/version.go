@@ -47,23 +47,18 @@ func (r *Report) Read(ctx context.Context, c *client.Client, feeds *http.Client)
 	if err != nil {
 		return err
 	}
-	about, err := client.Get[corev1.ConfigMap](ctx, c, client.Ref{
-		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: names.SystemNamespace, Name: names.About,
-	})
-	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) { // An older platform has no such ConfigMap, and no role to read it.
-		about, err = &corev1.ConfigMap{}, nil
-	}
+	about, err := readAbout(ctx, c)
 	if err != nil {
 		return err
 	}
-	r.Kubernetes, r.Chart = kubernetes, about.Data["version"]
+	r.Kubernetes, r.Chart = kubernetes, about["version"]
 
 	var (
 		reading                       sync.WaitGroup
 		packages, definitions, plugin Check
 		feedErr                       error
 	)
-	feed := about.Data["releaseFeed"]
+	feed := about["releaseFeed"]
 	reading.Go(func() { r.Packages, packages = ReadPackages(ctx, c, r.Chart) })
 	reading.Go(func() { definitions = checkDefinitions(ctx, c) })
 	reading.Go(func() { plugin = checkPlugin(ctx, c) })
@@ -74,6 +69,20 @@ func (r *Report) Read(ctx context.Context, c *client.Client, feeds *http.Client)
 	r.Platform = cmp.Or(versionOf(r.Packages), r.Chart)
 	r.Checks = []Check{packages, definitions, r.withPluginAge(plugin), r.checkNewest(feedErr)}
 	return ctx.Err()
+}
+
+// readAbout returns the data of the ConfigMap in which the chart describes the platform.
+func readAbout(ctx context.Context, c *client.Client) (map[string]string, error) {
+	about, err := client.Get[corev1.ConfigMap](ctx, c, client.Ref{
+		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: names.SystemNamespace, Name: names.About,
+	})
+	switch {
+	case kerrors.IsNotFound(err), kerrors.IsForbidden(err): // Steading is not installed, or the caller has no role in it.
+		return map[string]string{}, nil
+	case err != nil:
+		return nil, err
+	}
+	return about.Data, nil
 }
 
 // Kubernetes returns the API server's version.

@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/generatedsecrets"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
@@ -106,7 +107,7 @@ func (r Recipe) dockerfileText() string {
 	if r.Inline != "" || !filepath.IsAbs(r.dockerfile()) {
 		return r.Inline
 	}
-	content, _ := os.ReadFile(r.dockerfile())
+	content, _ := textfile.Read(r.dockerfile())
 	return string(content)
 }
 

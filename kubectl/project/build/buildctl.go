@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/agent/builder"
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // Subdirectories of the image's directory in the builder.
@@ -91,7 +92,7 @@ func (t *translation) contexts() (err error) {
 	case r.rewritten+r.Inline != "":
 		t.Dockerfile = []byte(cmp.Or(r.rewritten, r.Inline))
 	case filepath.IsAbs(r.dockerfile()):
-		t.Dockerfile, err = os.ReadFile(r.dockerfile())
+		t.Dockerfile, err = textfile.Read(r.dockerfile())
 	default:
 		t.option("filename", cmp.Or(r.Dockerfile, "Dockerfile"))
 	}

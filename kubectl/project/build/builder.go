@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"regexp"
 	"strings"
@@ -29,6 +30,8 @@ type Builder struct {
 	Watched bool
 	// Cluster, if set, runs the builds instead of the local docker.
 	Cluster *Cluster
+	// PublicPrefix is the registry prefix below which docker may push to public repositories, or empty.
+	PublicPrefix string
 	// Log receives the build output, with each line prefixed by its recipe's name.
 	Log io.Writer
 
@@ -37,6 +40,8 @@ type Builder struct {
 	// started maps repository:tag to a function that returns the build's result, so that a base image that several services need is built
 	// only once.
 	started sync.Map
+	// reported is the set of the paths of the credentials that have been logged as left out. mu guards it.
+	reported map[string]bool
 	// slots limits the number of concurrent builds. A build acquires a slot only after its bases are built.
 	slots chan struct{}
 }
@@ -106,6 +111,12 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 			return r.Repository + "@" + digest, nil
 		}
 	}
+	if err := b.reportCredentials(ctx, r, log); err != nil {
+		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
+	}
+	if err := b.checkPrivate(ctx, r); err != nil {
+		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
+	}
 	onBases, err := b.onBases(ctx, r, log)
 	if err != nil {
 		return "", err
@@ -117,7 +128,6 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 		return "", ctx.Err()
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
-	r.logExcludedKeys(ctx, log)
 	// Compute the tag again to detect files that changed during the build. A file that is saved before the build has read it may or may not
 	// be in the image, so the user is warned that the tag is unreliable.
 	changed := sync.OnceValue(func() bool {
@@ -135,7 +145,6 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 	default:
 		_, _ = fmt.Fprintln(log, "files changed during the build: run \"up\" again. If you revert the changes first, also pass --build")
 	}
-	b.warnIfPublic(ctx, r, image, log)
 	return image, nil
 }
 
@@ -162,6 +171,15 @@ func (b *Builder) pushByDocker(ctx context.Context, r Recipe, tag string, log io
 	if _, err := exec.LookPath("docker"); err != nil {
 		return "", errors.New("docker is not on your PATH: install it. Alternatively, pass an image that CI has built with --image " + r.Name + "=IMAGE. " +
 			"To build in the cluster instead, ask an operator to set the Tenant's spec.builds")
+	}
+	scratch, err := os.MkdirTemp("", "steading-context")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(scratch) //nolint:errcheck // The directory is temporary.
+	r, err = r.staged(ctx, scratch)
+	if err != nil {
+		return "", err
 	}
 	parts := map[string]string{}
 	for _, platform := range b.Platforms {

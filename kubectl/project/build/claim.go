@@ -32,8 +32,6 @@ type Cluster struct {
 	Context *steading.ContextReference
 	// Registry is the tenant's registry prefix. An isolated builder may connect to it to pull base images.
 	Registry string
-	// HasPushSecret is true if the platform pushes with a credential.
-	HasPushSecret bool
 	// Untrusted withholds secrets and SSH agents from the builds.
 	Untrusted bool
 	// WithoutGit omits every file named .git from the build contexts. It is for a checkout whose git directory is outside the checkout.

@@ -80,11 +80,6 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	}
 	onSent()
 	result, err := j.submit(ctx, runner, job, agents)
-	if err == nil && len(job.Modes) > 0 && !result.ModesSet {
-		_, _ = fmt.Fprintln(j.log, "warning: this builder is older than v0.6.0, and gives every directory the mode 755. "+
-			"Ask an operator to upgrade the platform"+j.cluster.orDocker())
-		tag += "-default-modes" // Change the tag, so that later builds do not reuse this image.
-	}
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)
 		defer layer.Close() //nolint:errcheck // By then, the job has finished or failed.

@@ -25,6 +25,9 @@ func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 		return r
 	}
 	r.Context, r.Dockerfile, r.Inline, r.Contexts, r.Always = c.Context, c.Dockerfile, c.DockerfileInline, c.AdditionalContexts, c.NoCache || c.Pull
+	if p != nil {
+		r.SecretFiles = p.SecretFilesOf(c)
+	}
 	r.Settings = flags("--target", c.Target)
 	for _, name := range slices.Sorted(maps.Keys(c.Args)) {
 		if value := c.Args[name]; value != nil {

@@ -61,6 +61,9 @@ func TestImagesAreBuiltAndPushedWithDocker(t *testing.T) {
 	}
 	want(build(above), "echo $ABOVE; stat -c %a /used", "yes 604")
 
+	all := Recipe{Name: "all", Repository: r.Repository + "-all", Context: write(t, t.TempDir(), "Dockerfile", "FROM "+base+"\nCOPY . /app\n", ".env", "A=1", "a", "")}
+	want(build(all), "ls -A /app | grep -v ocker", "a")
+
 	must(0, os.Symlink("a", filepath.Join(folder, "src", "link")))
 	r.Copies = []Copy{{From: filepath.Join(folder, "src"), To: "/my $app"}, {From: filepath.Join(folder, "used"), To: "/etc/one"}}
 	want(build(r), "cd /my*; echo y >>a; touch new && pwd; cat link /etc/one", "/my $app xy 2")

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/steading-dev/steading/kubectl/project/dockerfile"
 )
 
 // An instruction is a line of a Dockerfile.
@@ -32,17 +34,17 @@ type stage struct {
 	steps []instruction
 }
 
-// unsupportedSyntax matches unsupported Dockerfile syntax: a custom escape character, here-documents, ONBUILD triggers, and a stage named by a
-// variable. These would need BuildKit's parser, which is too large a dependency for this one use.
-var unsupportedSyntax = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']`)
+// unsupportedSyntax matches unsupported Dockerfile syntax: a custom escape character, here-documents, ONBUILD triggers, a stage named by a
+// variable, and a word that continues on the next line.
+var unsupportedSyntax = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']|\S\\[ \t]*\r?\n+[^\s]`)
 
 // stagesOf parses a Dockerfile into stages. It returns nil if the Dockerfile uses unsupported syntax.
 func stagesOf(text string) (all []stage) {
 	if unsupportedSyntax.MatchString(text) {
 		return nil
 	}
-	for _, in := range instructionsOf(text) {
-		switch {
+	for _, words := range dockerfile.Split(text) {
+		switch in := instructionOf(words); {
 		case in.name == "FROM" && len(in.args) > 0:
 			if len(all) > 0 && strings.Contains(in.args[0], "$") && !strings.Contains(in.args[0], ":") {
 				return nil // The variable may expand to a stage name, which is unsupported.
@@ -69,23 +71,11 @@ func findStage(all []stage, name string) *stage {
 	return &stage{}
 }
 
-func instructionsOf(text string) (all []instruction) {
-	var whole string
-	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
-		line = strings.TrimRight(line, " \t\r\n")
-		if rest := strings.TrimSpace(line); rest == "" || rest[0] == '#' {
-			continue
-		}
-		part, continues := strings.CutSuffix(line, `\`)
-		whole += part
-		if words := strings.Fields(whole); !continues && len(words) > 0 {
-			all, whole = append(all, instructionOf(words)), ""
-		}
+func instructionOf(parsed []dockerfile.Word) instruction {
+	words := make([]string, len(parsed))
+	for i, w := range parsed {
+		words[i] = w.Text
 	}
-	return all
-}
-
-func instructionOf(words []string) instruction {
 	in := instruction{name: strings.ToUpper(words[0]), args: words[1:]}
 	for len(in.args) > 0 && strings.HasPrefix(in.args[0], "--") {
 		in.flags, in.args = append(in.flags, in.args[0]), in.args[1:]

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
 
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/kubectl/project/syncdir"
 )
 
@@ -26,6 +28,8 @@ type file struct {
 	link       string
 	// executable marks an executable file on file systems that do not record this.
 	executable bool
+	// key is set for a credential that is left out. It is the name of the outermost credential at or above the file.
+	key string
 }
 
 // mode returns the file's mode normalized to 644 or 755, the only modes that git records. The files of a [Copy] get this mode in the image.
@@ -54,7 +58,8 @@ func walk(root string, leave func(name string, folder bool) (bool, error)) ([]fi
 				return err
 			}
 		}
-		if f.info, err = entry.Info(); err == nil && entry.Type() == fs.ModeSymlink {
+		f.info, err = entry.Info()
+		if err == nil && entry.Type() == fs.ModeSymlink {
 			f.link, err = os.Readlink(at)
 		}
 		if entry.Type()&^(fs.ModeDir|fs.ModeSymlink) == 0 {
@@ -65,31 +70,72 @@ func walk(root string, leave func(name string, folder bool) (bool, error)) ([]fi
 	return files, err
 }
 
-// contextFiles lists the files that docker would send as the build context. If the Dockerfile's own ignore file, ownIgnores, exists, it
-// takes precedence over the directory's .dockerignore.
-func contextFiles(folder, ownIgnores string) ([]file, error) {
-	text, err := os.ReadFile(ownIgnores) //nolint:gosec // A file of the caller's project.
-	if err != nil {
-		text, err = os.ReadFile(filepath.Join(folder, ".dockerignore")) //nolint:gosec // A file of the caller's project.
+// A localContext is a build context on this computer.
+type localContext struct {
+	// name is the name of an additional context, and empty for the main context.
+	name, folder string
+	// ownIgnores is the path of the Dockerfile's own ignore file. If that file exists, it takes precedence over the folder's .dockerignore.
+	ownIgnores string
+	// secretFiles lists the files that the compose file names as env files or secrets.
+	secretFiles []string
+}
+
+// ownContext returns the recipe's main context, which may be a URL or empty.
+func (r Recipe) ownContext() localContext {
+	c := localContext{folder: r.Context, secretFiles: r.SecretFiles}
+	if r.DevContainer == "" { // The devcontainer CLI builds a copy of the Dockerfile.
+		c.ownIgnores = r.dockerfile() + ".dockerignore"
 	}
+	return c
+}
+
+// namedContext returns an additional context, which may be a URL or an image.
+func (r Recipe) namedContext(name string) localContext {
+	return localContext{name: name, folder: r.Contexts[name], secretFiles: r.SecretFiles}
+}
+
+// localContexts returns those contexts of the recipe that are directories.
+func (r Recipe) localContexts() []localContext {
+	all := []localContext{r.ownContext()}
+	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
+		all = append(all, r.namedContext(name))
+	}
+	return slices.DeleteFunc(all, func(c localContext) bool { return !filepath.IsAbs(c.folder) })
+}
+
+// ignoreFile returns the path of the ignore file that applies, which need not exist.
+func (c localContext) ignoreFile() string {
+	if _, err := os.Stat(c.ownIgnores); err == nil {
+		return c.ownIgnores
+	}
+	return filepath.Join(c.folder, ".dockerignore")
+}
+
+// list returns the files that a build gets, and the credentials that it does not get. Together they are the files that docker would send.
+func (c localContext) list(ctx context.Context) (files, credentials []file, _ error) {
+	text, err := textfile.Read(c.ignoreFile())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
+		return nil, nil, err
 	}
 	patterns, err := ignorefile.ReadAll(bytes.NewReader(text))
 	if err != nil {
-		return nil, fmt.Errorf(".dockerignore: %w", err)
+		return nil, nil, fmt.Errorf(".dockerignore: %w", err)
 	}
 	matcher, err := patternmatcher.New(patterns)
 	if err != nil {
-		return nil, fmt.Errorf(".dockerignore: %w", err)
+		return nil, nil, fmt.Errorf(".dockerignore: %w", err)
 	}
-	return walk(folder, func(name string, folder bool) (bool, error) {
+	files, err = walk(c.folder, func(name string, folder bool) (bool, error) {
 		ignored, err := matcher.MatchesOrParentMatches(name)
 		if ignored && folder && !slices.ContainsFunc(matcher.Patterns(), func(p *patternmatcher.Pattern) bool { return mayReinclude(p, name) }) {
 			return true, fs.SkipDir
 		}
 		return ignored, err
 	})
+	if err != nil {
+		return nil, nil, err
+	}
+	return c.separateCredentials(ctx, files, patterns)
 }
 
 // mayReinclude reports whether an exception pattern could re-include a file below an ignored directory.
@@ -101,9 +147,9 @@ func mayReinclude(p *patternmatcher.Pattern, folder string) bool {
 	return p.Exclusion() && strings.HasPrefix(pattern, folder+"/")
 }
 
-// selection returns the files to copy. It excludes .env files that are not in git, because they must not be pushed to a registry.
+// selection returns the files to copy. It excludes the credentials that are not in git, because they must not be pushed to a registry.
 func (c Copy) selection() syncdir.Selection {
-	return syncdir.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
+	return syncdir.Selection{Local: c.From, Without: c.Without, ForImage: true}
 }
 
 // files lists the files that the Copy adds to the image.

@@ -29,19 +29,15 @@ type wanted struct {
 func (r Recipe) wanted(ctx context.Context) (map[string]wanted, map[string]fs.FileMode, error) {
 	modes := map[string]fs.FileMode{}
 	all := map[string]wanted{contextFolder: {Entry: filesync.Entry{Kind: filesync.Folder}}}
-	contexts := map[string]string{contextFolder: r.Context}
+	contexts := map[string]localContext{contextFolder: r.ownContext()}
 	for i, name := range slices.Sorted(maps.Keys(r.Contexts)) {
-		contexts[namedFolder+"/"+strconv.Itoa(i)] = r.Contexts[name]
+		contexts[namedFolder+"/"+strconv.Itoa(i)] = r.namedContext(name)
 	}
 	for folder, source := range contexts {
-		if !filepath.IsAbs(source) {
+		if !filepath.IsAbs(source.folder) {
 			continue
 		}
-		ownIgnores := ""
-		if folder == contextFolder {
-			ownIgnores = r.dockerfile() + ".dockerignore"
-		}
-		files, err := contextFiles(source, ownIgnores)
+		files, _, err := source.list(ctx)
 		if err == nil {
 			err = errors.Join(r.sums.want(all, folder, files, contextMode), addJobModes(modes, folder, files))
 		}

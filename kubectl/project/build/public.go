@@ -2,20 +2,18 @@ package build
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"io"
-	"time"
+	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/internal/publicrepo"
 )
 
-// publicTimeout is short, because the registry of a builder in the cluster may be unreachable from this computer.
-const publicTimeout = 3 * time.Second
-
 // PublicByDefault is the warning for a registry prefix on Docker Hub.
-const PublicByDefault = "Docker Hub creates public repositories by default, and built images contain your source code. " +
+const PublicByDefault = "Docker Hub creates public repositories by default, and builds are not pushed to those. " +
 	"Set the account's default repository privacy to Private"
 
 // OnDockerHub reports whether the images below a registry prefix are pushed to Docker Hub.
@@ -28,25 +26,27 @@ func OnDockerHub(prefix string) bool {
 	return host == name.DefaultRegistry || host == "registry-1.docker.io" || host == "registry.hub.docker.com"
 }
 
-// warnIfPublic warns if an image that was pushed with a credential can be pulled without one. A registry that takes pushes without a
-// credential is open on purpose.
-func (b *Builder) warnIfPublic(ctx context.Context, r Recipe, image string, log io.Writer) {
-	ref, err := name.ParseReference(image)
-	if err != nil || !b.pushesWithCredential(ctx, r, ref.Context()) {
-		return
+// checkPrivate returns an error if docker would push with a credential to a repository that can be read without one. A registry that takes
+// pushes without a credential is open on purpose. For a builder in the cluster, provider-runtime does the check.
+func (b *Builder) checkPrivate(ctx context.Context, r Recipe) error {
+	if b.inCluster(r) || b.PublicPrefix != "" && strings.HasPrefix(r.Repository, b.PublicPrefix+"/") {
+		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, publicTimeout)
-	defer cancel()
-	if _, err := remote.Head(ref, remote.WithContext(ctx), remote.WithAuth(authn.Anonymous)); err == nil {
-		_, _ = fmt.Fprintf(log, "warning: anybody who can reach the registry can pull %s without a credential. "+
-			"If its files are not public, make the repository private\n", r.Repository)
+	repository, err := name.NewRepository(r.Repository)
+	if err != nil {
+		return err
 	}
-}
-
-func (b *Builder) pushesWithCredential(ctx context.Context, r Recipe, to name.Repository) bool {
-	if b.inCluster(r) {
-		return b.Cluster.HasPushSecret
+	credential, _ := authn.Resolve(ctx, authn.DefaultKeychain, repository) // If the credential helper fails, docker has no credential either.
+	if credential == nil || credential == authn.Anonymous {
+		return nil
 	}
-	credential, err := authn.Resolve(ctx, authn.DefaultKeychain, to)
-	return err == nil && credential != authn.Anonymous
+	switch err := publicrepo.Check(ctx, repository, credential); {
+	case err == nil:
+		return nil
+	case errors.Is(err, publicrepo.ErrPublic):
+		return fmt.Errorf("cannot push to %s: %w", r.Repository, err)
+	default:
+		return fmt.Errorf("cannot push to %s: %w. Run docker login %s, create the repository if the registry requires it (as ECR does), "+
+			"and make sure that this computer trusts the registry's certificate", r.Repository, err, repository.RegistryStr())
+	}
 }

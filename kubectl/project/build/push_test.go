@@ -5,6 +5,7 @@ package build
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -23,6 +24,8 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/random"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/internal/publicrepo"
 )
 
 // relayingDocker is a script that passes its arguments to the test through one FIFO, and reads the exit code and the output from another.
@@ -131,9 +134,15 @@ func TestARebuildWorksWithImmutableTagsAndTheNextBuildKeepsItsImage(t *testing.T
 	}
 }
 
-func TestAPublicImageThatWasPushedWithACredentialCausesAWarning(t *testing.T) {
-	for name, tc := range map[string]struct{ credential, private, want bool }{
-		"a public repository":  {credential: true, want: true},
+func TestDockerDoesNotPushToAPublicRepositoryWithACredential(t *testing.T) {
+	for name, tc := range map[string]struct {
+		credential, private, refused bool
+		// public is the path of the prefix that the Tenant marks as public.
+		public string
+	}{
+		"a public repository":  {credential: true, refused: true},
+		"a marked prefix":      {credential: true, public: "/acme"},
+		"another prefix":       {credential: true, public: "/acm", refused: true},
 		"a private repository": {credential: true, private: true},
 		"an open registry":     {},
 	} {
@@ -142,13 +151,14 @@ func TestAPublicImageThatWasPushedWithACredentialCausesAWarning(t *testing.T) {
 			if tc.credential {
 				write(t, os.Getenv("DOCKER_CONFIG"), "config.json", fmt.Sprintf(`{"auths": {%q: {"username": "ada", "password": "secret"}}}`, s.host))
 			}
-			image, output := s.build(t, false, "linux/amd64")
-			var inCluster strings.Builder
-			(&Builder{Cluster: &Cluster{HasPushSecret: tc.credential}}).warnIfPublic(t.Context(), Recipe{}, image, &inCluster)
-			for _, got := range []string{output, inCluster.String()} {
-				if strings.Contains(got, "without a credential") != tc.want {
-					t.Errorf("got %q, want a warning: %t", got, tc.want)
-				}
+			var out strings.Builder
+			b := &Builder{Platforms: amd64, Log: &out}
+			if tc.public != "" {
+				b.PublicPrefix = s.host + tc.public
+			}
+			_, err := b.Build(t.Context(), []Recipe{{Name: "web", Repository: s.host + "/acme/web", From: "base"}})
+			if errors.Is(err, publicrepo.ErrPublic) != tc.refused || (err != nil) != tc.refused || strings.Contains(out.String(), "building") == tc.refused {
+				t.Errorf("got %v, after:\n%s", err, &out)
 			}
 		})
 	}

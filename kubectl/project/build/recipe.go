@@ -38,6 +38,8 @@ type Recipe struct { //nolint:recvcheck // Only the methods that add bases need 
 	Settings, Aids []string
 	// Env holds additional environment variables for docker, which carry secrets.
 	Env []string
+	// SecretFiles lists the compose file's env files and secrets, which are left out of the contexts unless git tracks them.
+	SecretFiles []string
 	// Always forces a build even if the image is already in the registry.
 	Always bool
 
@@ -73,7 +75,7 @@ type Copy struct {
 func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
 	sum := sha256.New()
 	describe(sum, platforms, r.From, r.Inline, r.Settings)
-	if err := r.describeContexts(sum); err != nil {
+	if err := r.describeContexts(ctx, sum); err != nil {
 		return "", fmt.Errorf("cannot read the build context of %s: %w", r.Name, err)
 	}
 	for _, base := range r.Bases {
@@ -97,14 +99,14 @@ func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
 	return hex.EncodeToString(sum.Sum(nil)[:12]), nil
 }
 
-func (r Recipe) describeContexts(to io.Writer) error {
+func (r Recipe) describeContexts(ctx context.Context, to io.Writer) error {
 	if r.DevContainer != "" {
 		if err := describeFile(to, r.DevContainer); err != nil {
 			return err
 		}
 		// Hash the directory of devcontainer.json too, because it contains the local features.
 		if folder := filepath.Dir(r.DevContainer); folder != r.Workspace {
-			if err := r.sums.describeContext(to, folder, ""); err != nil {
+			if err := r.sums.describeContext(ctx, to, localContext{folder: folder}); err != nil {
 				return err
 			}
 		}
@@ -114,12 +116,12 @@ func (r Recipe) describeContexts(to io.Writer) error {
 			return err
 		}
 	}
-	if err := r.describeOwnContext(to); err != nil {
+	if err := r.describeOwnContext(ctx, to); err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
 		describe(to, name)
-		if err := r.sums.describeContext(to, r.Contexts[name], ""); err != nil {
+		if err := r.sums.describeContext(ctx, to, r.namedContext(name)); err != nil {
 			return err
 		}
 	}
@@ -127,11 +129,11 @@ func (r Recipe) describeContexts(to io.Writer) error {
 }
 
 // describeOwnContext writes the main build context to the hash, except for the files that a mount hides.
-func (r Recipe) describeOwnContext(to io.Writer) error {
+func (r Recipe) describeOwnContext(ctx context.Context, to io.Writer) error {
 	if !filepath.IsAbs(r.Context) {
-		return r.sums.describeContext(to, r.Context, "")
+		return r.sums.describeContext(ctx, to, r.ownContext())
 	}
-	files, err := contextFiles(r.Context, r.dockerfile()+".dockerignore")
+	files, _, err := r.ownContext().list(ctx)
 	if err != nil {
 		return err
 	}
@@ -165,12 +167,12 @@ func (r Recipe) remote() bool {
 // describe writes values in an unambiguous encoding, so that different lists produce different output.
 func describe(to io.Writer, values ...any) { _, _ = fmt.Fprintf(to, "%q\n", values) }
 
-func (s *checksumCache) describeContext(to io.Writer, folder, ownIgnores string) error {
-	if !filepath.IsAbs(folder) {
-		describe(to, folder)
+func (s *checksumCache) describeContext(ctx context.Context, to io.Writer, c localContext) error {
+	if !filepath.IsAbs(c.folder) {
+		describe(to, c.folder)
 		return nil
 	}
-	files, err := contextFiles(folder, ownIgnores)
+	files, _, err := c.list(ctx)
 	if err != nil {
 		return err
 	}

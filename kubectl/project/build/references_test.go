@@ -7,7 +7,7 @@ import (
 
 var dockerfiles = map[string]string{
 	"FROM base": "base",
-	"\ufefffrom --platform=$BUILDPLATFORM a:1 as b\r\n":                                                        "a:1",
+	"from --platform=$BUILDPLATFORM a:1 as b\r\n":                                                              "a:1",
 	"FROM base AS base\nFROM Base\nCOPY --from=base / /":                                                       "base",
 	"FROM a\nCOPY --chown=1 --from=b x y\nRUN --mount=type=bind,from=c,target=/c --mount=from=d true --from=e": "a b c d",
 	"ARG A=x/${GIVEN}\nARG B GIVEN=no\nARG C=\"x/$GIVEN\"\nFROM ${B:-fallback}\nARG C=late\nFROM $C":           "fallback x/yes",

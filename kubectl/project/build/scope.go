@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -63,13 +62,8 @@ func OwnBuilders(ctx context.Context, c *client.Client, all []*steading.Environm
 	})
 }
 
-// RemoveBuilders deletes the caller's builders of a scope, with their caches. Their images stay in the registry.
-func RemoveBuilders(ctx context.Context, c *client.Client, namespace, scope string) error {
+// BuildersOf returns the caller's builders of a scope.
+func BuildersOf(ctx context.Context, c *client.Client, namespace, scope string) ([]*steading.Environment, error) {
 	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
-	for _, e := range OwnBuilders(ctx, c, all) {
-		if InScope(e, scope) {
-			err = errors.Join(err, c.Delete(ctx, client.RefOf(e)))
-		}
-	}
-	return err
+	return slices.DeleteFunc(OwnBuilders(ctx, c, all), func(e *steading.Environment) bool { return !InScope(e, scope) }), err
 }

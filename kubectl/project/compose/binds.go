@@ -25,14 +25,19 @@ const maxBytesOfBinds = steading.MostServiceBytes * 3 / 4
 // maxEntriesOfBind is the maximum number of entries to list in a mounted directory. A directory with more is far too large for the Secret.
 const maxEntriesOfBind = 10 * steading.MostServiceFiles
 
+// holdsDatabase is the reason why a database's directory gets a volume of its own.
+const holdsDatabase = "it is a database's data directory"
+
 // A bindKind classifies a bind mount by its purpose.
 type bindKind int
 
 const (
 	// bindSettings is a file or a small directory, which is stored in the Secret.
 	bindSettings bindKind = iota
-	// bindData becomes an empty volume.
+	// bindData becomes an empty volume of its own.
 	bindData
+	// bindEmpty is a directory without files to send, which becomes an empty directory on the volume of the writable mounts.
+	bindEmpty
 	// bindSource is added as a layer to the service's image.
 	bindSource
 	// bindClock only sets the time zone.
@@ -57,7 +62,7 @@ const (
 type bind struct {
 	types.ServiceVolumeConfig
 	kind bindKind
-	// why is the reason for bindData or bindSource, worded to follow "because".
+	// why is the reason for bindData, bindEmpty or bindSource, worded to follow "because".
 	why string
 	// files are the files of a bindSettings mount. folder is true if the mount is a directory.
 	files  []localFile
@@ -65,6 +70,8 @@ type bind struct {
 	// keys lists the private key files that are excluded from files. failure is the error from selecting the files.
 	keys    []string
 	failure error
+	// ignored lists the files that are excluded from files because git ignores them.
+	ignored []string
 }
 
 // A localFile is a local file that is stored in the Secret.
@@ -87,7 +94,6 @@ var (
 	hostPaths = []string{"/", "/etc", "/var", "/var/log", "/usr", "/etc/passwd", "/etc/group", "/etc/machine-id", "/etc/os-release", "/etc/hostname"}
 	// databaseFolders are container paths that hold data, regardless of the local directory's content.
 	databaseFolders = []string{"/var/lib/postgresql", "/var/lib/mysql", "/data/db", "/usr/share/elasticsearch/data", "/var/lib/rabbitmq", "/var/opt/mssql"}
-	dataNames       = []string{"data", "storage", "uploads", "logs", "cache", "backups"}
 )
 
 // classifyBinds classifies each bind mount. It reads nothing outside the repository, because an untrusted compose file could mount ~/.ssh.
@@ -108,7 +114,7 @@ func (p *Project) classifyBinds(ctx context.Context) {
 				classifyOutside(&b)
 			}
 			if b.kind == bindSettings {
-				size, small := b.selectFiles(ctx)
+				size, small := b.selectFiles(ctx, p.git)
 				if sent[b.Source] {
 					size = 0
 				}
@@ -120,6 +126,26 @@ func (p *Project) classifyBinds(ctx context.Context) {
 			}
 			p.git.completeBind(&b)
 			p.binds[name] = append(p.binds[name], b)
+		}
+	}
+	p.separateDatabases()
+}
+
+// separateDatabases gives each directory that holds a database a volume of its own, because backups replace that volume with a dump. All
+// services that mount the directory share the volume.
+func (p *Project) separateDatabases() {
+	own := map[string]bool{}
+	for name, binds := range p.binds {
+		for _, b := range binds {
+			isDatabase := isDatabaseFolder(p.Services[name], b.Target) || declaresStores(p.Services[name])
+			own[b.Source] = own[b.Source] || b.kind == bindData || b.kind == bindEmpty && isDatabase
+		}
+	}
+	for _, binds := range p.binds {
+		for i := range binds {
+			if b := &binds[i]; b.kind == bindEmpty && own[b.Source] {
+				b.kind, b.why = bindData, holdsDatabase
+			}
 		}
 	}
 }
@@ -173,29 +199,26 @@ func (p *Project) classifyInside(ctx context.Context, s types.ServiceConfig, b *
 	folder := err == nil && info.IsDir()
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		b.kind, b.why = bindData, "it does not exist"
+		b.kind, b.why = bindEmpty, "it does not exist"
 	case syncdir.InGitDir(resolved(p.root), resolved(b.Source)):
 		b.kind = bindGit
 	case err == nil && !folder && !info.Mode().IsRegular():
 		b.kind = bindHost
-	case folder && belowAny(b.Target, databaseFolders):
-		b.kind, b.why = bindData, "it is a database's data directory"
+	case folder && (belowAny(b.Target, databaseFolders) || !b.ReadOnly && isDatabaseFolder(s, b.Target)):
+		b.kind, b.why = bindData, holdsDatabase
 	case folder && isEmpty(b.Source):
-		b.kind, b.why = bindData, "it is empty"
+		b.kind, b.why = bindEmpty, "it has no files"
 	case folder && !b.ReadOnly && b.isIgnored(ctx):
-		b.kind, b.why = bindData, "git ignores it; mount it with :ro to send its files"
+		b.kind, b.why = bindEmpty, "git ignores it; mount it with :ro to send its files"
 	case folder && s.Build != nil && (inside(s.Build.Context, b.Source) || inside(b.Source, s.Build.Context)), folder && inside(b.Source, p.WorkingDir):
 		b.kind, b.why = bindSource, "it is the source tree"
-	case folder && !b.ReadOnly && slices.Contains(dataNames, path.Base(b.Target)):
-		b.kind, b.why = bindData, "its mount path looks like a data directory; mount it with :ro to send its files"
 	default:
 		b.kind, b.folder = bindSettings, folder
 	}
 }
 
-// selectFiles lists the files of a bindSettings mount, and reports whether they are within the limits for one mount. It includes files that
-// git ignores, such as a certificate's key, because a Secret is the right place for them.
-func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
+// selectFiles lists the files of a bindSettings mount, and reports whether they are within the limits for one mount. g may be nil.
+func (b *bind) selectFiles(ctx context.Context, g *gitView) (size int64, small bool) {
 	if !b.folder { // A directly mounted file is always sent.
 		file := localFile{path: resolved(b.Source)}
 		if info, err := os.Stat(b.Source); err == nil { // If Stat fails, sendFile rejects the file later.
@@ -205,13 +228,13 @@ func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
 		b.files = []localFile{file}
 		return size, size <= maxBytesOfBinds
 	}
-	selected, keys, err := syncdir.Selection{Local: b.Source, WithIgnored: true, Max: maxEntriesOfBind}.List(ctx)
+	selected, keys, err := syncdir.Selection{Local: b.Source, WithIgnored: b.ReadOnly, Max: maxEntriesOfBind}.List(ctx)
 	if errors.Is(err, syncdir.ErrTooMany) {
 		return 0, false
 	}
 	b.keys = keys
 	b.failure = cmp.Or(b.failure, err)
-	for _, s := range selected {
+	for _, s := range slices.Concat(selected, b.selectIgnored(ctx, g, selected)) {
 		if s.Kind == filesync.Folder {
 			continue
 		}
@@ -229,6 +252,26 @@ func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
 		b.files = append(b.files, file)
 	}
 	return size, len(b.files) <= steading.MostServiceFiles && size <= maxBytesOfBinds
+}
+
+// selectIgnored returns the files of a writable directory that are sent although git ignores them, and lists the others in b.ignored. An
+// ignored file in such a directory may be local data, which must not replace the environment's. It is therefore sent only if the manifest
+// already has it as an input. g may be nil.
+func (b *bind) selectIgnored(ctx context.Context, g *gitView, selected []syncdir.Selected) (sent []syncdir.Selected) {
+	if b.ReadOnly {
+		return nil
+	}
+	all, _, _ := syncdir.Selection{Local: b.Source, WithIgnored: true, Max: maxEntriesOfBind}.List(ctx) // So many ignored files are data.
+	for _, s := range all {
+		switch {
+		case s.Kind == filesync.Folder, slices.ContainsFunc(selected, func(other syncdir.Selected) bool { return other.Name == s.Name }):
+		case g.isInput(s.Local):
+			sent = append(sent, s)
+		default:
+			b.ignored = append(b.ignored, s.Name)
+		}
+	}
+	return sent
 }
 
 // holds reports whether a path is in the repository, also after links are followed.

@@ -24,18 +24,23 @@ func (p *Project) builderOf(s types.ServiceConfig) (builder types.ServiceConfig,
 // BuildersOf returns the services whose build docker would tag with the given image name, enabled services first. It includes services that
 // a profile disables, because such a service may exist only to build an image.
 func (p *Project) BuildersOf(image string) (builders []types.ServiceConfig) {
-	all := p.AllServices()
-	for _, name := range slices.Concat(p.ServiceNames(), slices.Sorted(maps.Keys(p.DisabledServices))) {
-		other := all[name]
-		if other.Build == nil {
-			continue
-		}
-		tags := slices.Concat([]string{cmp.Or(other.Image, p.Name+"-"+name)}, other.Build.Tags)
+	for _, other := range slices.Concat(withBuild(p.Services), withBuild(p.DisabledServices)) {
+		tags := slices.Concat([]string{cmp.Or(other.Image, p.Name+"-"+other.Name)}, other.Build.Tags)
 		if slices.ContainsFunc(tags, func(tag string) bool { return sameImage(tag, image) }) {
 			builders = append(builders, other)
 		}
 	}
 	return builders
+}
+
+// withBuild returns the services that have a build, sorted by name.
+func withBuild(services types.Services) (all []types.ServiceConfig) {
+	for _, name := range slices.Sorted(maps.Keys(services)) {
+		if services[name].Build != nil {
+			all = append(all, services[name])
+		}
+	}
+	return all
 }
 
 // BuildOf returns the build configuration of a service's image, or nil if the image is not built.

@@ -122,7 +122,7 @@ func (p *Project) without(s types.ServiceConfig, b bind) []string {
 	local := p.secretFiles(b.Source)
 	for _, binds := range p.binds {
 		for _, other := range binds {
-			if other.kind == bindData || other.kind == bindKept {
+			if other.kind == bindData || other.kind == bindEmpty || other.kind == bindKept {
 				local = append(local, other.Source)
 			}
 		}
@@ -140,6 +140,15 @@ func (p *Project) without(s types.ServiceConfig, b bind) []string {
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
+}
+
+// SecretFilesOf returns the env files and the files of secrets in a build's local contexts.
+func (p *Project) SecretFilesOf(build *types.BuildConfig) []string {
+	all := p.secretFiles(build.Context)
+	for _, folder := range build.AdditionalContexts {
+		all = append(all, p.secretFiles(folder)...)
+	}
+	return all
 }
 
 // secretFiles returns the files below a directory that must not be copied into an image: .env files, and the files named by env_file and

@@ -264,7 +264,7 @@ services:
 	p := load(t, dir)
 	s := Translate(p, Options{Name: "shop", Images: map[string]string{"app": "built"}})
 	s.want(t, Changed, "./app has to be in the image, because it is the source tree", "./site has to be in the image, because it is too large",
-		"./state is a new volume, because git ignores it", "./missing is a new volume", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is not mounted",
+		"./state starts as an empty directory, because git ignores it", "./missing starts as an empty", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is not mounted",
 		"/dev/urandom is not mounted")
 	var got []string
 	for _, service := range s.Spec.Services {
@@ -279,8 +279,8 @@ services:
 		got = append(got, fmt.Sprint(b.Service, " ", b.Copies[0].To, b.Copies[0].Without))
 	}
 	if diff := cmp.Diff([]string{
-		"/src/state volume=true", "/src/.env KEY=1", "/var/lib/postgresql/data volume=true",
-		"/etc/conf volume=false", "/missing volume=true", "/media volume=true", "/etc/conf/a.conf a", "/etc/conf/sub/b.conf b",
+		"/src/node_modules volume=true", "/src volume=true", "/src/state volume=true", "/src/.env KEY=1", "/var/lib/postgresql/data volume=true",
+		"/etc/conf volume=false", "/srv volume=true", "/missing volume=true", "/media volume=true", "/etc/conf/a.conf a", "/etc/conf/sub/b.conf b",
 		"app /src[.env .git node_modules state]", "proxy /srv[.git]",
 	}, got); diff != "" {
 		t.Error(diff)
@@ -486,6 +486,13 @@ func TestChangedValueGetsANewSecretKey(t *testing.T) {
 	}
 	if third.VersionSecretKeys(second.Secret); !cmp.Equal(second.Spec, third.Spec) {
 		t.Errorf("without an edit:\n%s", cmp.Diff(second.Spec, third.Spec))
+	}
+}
+
+func TestAPrunedSecretKeyIsNotReusedForAnotherValue(t *testing.T) {
+	stored := map[string][]byte{"1.env.web.A": []byte("second"), "7.env.web.B": []byte("other")}
+	if got := versionedKey(stored, "env.web.A", []byte("third")); got != "2.env.web.A" {
+		t.Errorf("the third value has the key %s", got)
 	}
 }
 

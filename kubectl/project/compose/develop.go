@@ -1,8 +1,8 @@
 package compose
 
 import (
+	"bytes"
 	"cmp"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -120,12 +120,7 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 	if err != nil || !filepath.IsLocal(within) {
 		return nil
 	}
-	f, err := os.Open(filepath.Join(s.in.Build.Context, ".dockerignore"))
-	if err != nil {
-		return nil
-	}
-	defer f.Close()                 //nolint:errcheck // The file was only read.
-	all, _ := ignorefile.ReadAll(f) // Ignore the error: the build reports an unreadable file.
+	all, _ := ignorefile.ReadAll(bytes.NewReader(readRegular(filepath.Join(s.in.Build.Context, ".dockerignore")))) // The build reports an unreadable file.
 	for _, written := range all {
 		pattern := strings.TrimPrefix(written, "!")
 		if rest, ok := strings.CutPrefix(pattern, filepath.ToSlash(within)+"/"); ok {

@@ -2,11 +2,8 @@ package compose
 
 import (
 	"cmp"
-	"fmt"
-	"io"
-	"strings"
-	"unicode"
-	"unicode/utf8"
+	"maps"
+	"slices"
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/dotenv"
@@ -15,15 +12,55 @@ import (
 	"github.com/steading-dev/steading/kubectl/cli/envfile"
 )
 
-// compose-go does not implement the env_file format "raw", so register a parser for it.
-func init() { dotenv.RegisterFormat("raw", parseRawEnvFile) }
+// decodedFormat is the default format of env files, read by [envfile.Parse]. It has its own name, because that parser calls compose-go's.
+const decodedFormat = "steading"
 
-// withDotEnv is like [cli.WithDotEnv], and explains why a file in UTF-16 cannot be read.
+func init() {
+	dotenv.RegisterFormat("raw", envfile.ParseRaw) // compose-go does not implement this format.
+	dotenv.RegisterFormat(decodedFormat, envfile.Parse)
+}
+
+func formatOf(file types.EnvFile) string { return cmp.Or(file.Format, decodedFormat) }
+
+// withDotEnv is like [cli.WithDotEnv], but uses [envfile.Parse].
 func withDotEnv(o *cli.ProjectOptions) error {
-	if err := cli.WithDotEnv(o); err != nil {
-		return cmp.Or(envfile.CheckEncoding(o.EnvFiles...), err)
+	variables, err := envfile.Load(envfile.Parse, o.Environment.Resolve, o.EnvFiles...)
+	o.Environment.Merge(variables)
+	return err
+}
+
+// WithEnvFilesResolved is like [types.Project.WithServicesEnvironmentResolved], but uses [envfile.Parse]. It discards the env_file entries
+// unless keep is true.
+func WithEnvFilesResolved(p *types.Project, keep bool) (*types.Project, error) {
+	resolved, err := withFormat(p, "", decodedFormat).WithServicesEnvironmentResolved(!keep)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	return withFormat(resolved, decodedFormat, ""), nil
+}
+
+// withFormat returns a copy of a project in which the env files of one format have another.
+func withFormat(p *types.Project, from, to string) *types.Project {
+	replace := func(files []types.EnvFile) []types.EnvFile {
+		files = slices.Clone(files)
+		for i := range files {
+			if files[i].Format == from {
+				files[i].Format = to
+			}
+		}
+		return files
+	}
+	changed := *p
+	changed.Services = maps.Clone(p.Services)
+	for name, s := range changed.Services {
+		s.EnvFiles = replace(s.EnvFiles)
+		s.PreStart = slices.Clone(s.PreStart)
+		for i := range s.PreStart {
+			s.PreStart[i].EnvFiles = replace(s.PreStart[i].EnvFiles)
+		}
+		changed.Services[name] = s
+	}
+	return &changed
 }
 
 // resolveEnvFiles reads each service's env_file. A service whose file cannot be read keeps the variables that are written in the compose
@@ -34,10 +71,10 @@ func resolveEnvFiles(written *types.Project) (*types.Project, map[string]error) 
 	variables := withGenerated(written)
 	for name, service := range written.Services {
 		alone := types.Project{Environment: variables, Services: types.Services{name: service}}
-		if read, err := alone.WithServicesEnvironmentResolved(false); err == nil {
+		if read, err := WithEnvFilesResolved(&alone, true); err == nil {
 			service = read.Services[name]
 		} else {
-			failures[name] = cmp.Or(envfile.CheckEncoding(containerFiles(&alone)...), err)
+			failures[name] = err
 		}
 		resolved.Services[name] = service
 	}
@@ -49,30 +86,4 @@ func (s *service) envFiles() {
 	if err := s.project.envFileErrors[s.in.Name]; err != nil {
 		s.refuse("env_file", "%v. Create or correct the file, mark it with \"required: false\", or name only the other services", err)
 	}
-}
-
-// parseRawEnvFile reads the format of docker run --env-file: the value is the rest of the line, without quoting or interpolation. A name
-// alone takes its value from lookup. Errors name only the line number, since a line may be part of a secret.
-func parseRawEnvFile(r io.Reader, filename string, variables map[string]string, lookup func(string) (string, bool)) error {
-	content, err := io.ReadAll(r)
-	if err != nil {
-		return fmt.Errorf("cannot read %s: %w", filename, err)
-	}
-	for i, line := range strings.Split(strings.TrimPrefix(string(content), "\uFEFF"), "\n") {
-		line = strings.TrimLeftFunc(strings.TrimSuffix(line, "\r"), unicode.IsSpace)
-		if line == "" || line[0] == '#' {
-			continue
-		}
-		name, value, isSet := strings.Cut(line, "=")
-		if name == "" || strings.ContainsFunc(name, unicode.IsSpace) || !utf8.ValidString(line) {
-			return fmt.Errorf("line %d of %s is not NAME=VALUE in UTF-8", i+1, filename)
-		}
-		if !isSet {
-			value, isSet = lookup(name)
-		}
-		if isSet {
-			variables[name] = value
-		}
-	}
-	return nil
 }

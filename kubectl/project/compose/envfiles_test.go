@@ -1,10 +1,12 @@
 package compose
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"golang.org/x/text/encoding/unicode"
 )
 
 func TestARawEnvFileIsTakenLiterally(t *testing.T) {
@@ -47,29 +49,17 @@ func TestANameWithoutAValueIsUnsetOrReported(t *testing.T) {
 	}
 }
 
-func FuzzRawEnvFile(f *testing.F) {
-	for _, seed := range []string{"A=b", "#\n\nA", "=x", "A B=c", "\uFEFFA=\r\n", "A=\xff"} {
-		f.Add(seed)
+func TestFilesInUTF16GiveTheSameStack(t *testing.T) {
+	plain := files{
+		".env": "TAG=1\r\n", "a.env": "A=\u00e9\r\n", "raw.env": "B='b'\r\n",
+		"compose.yaml": "services: {a: {image: 'x:$TAG', env_file: [a.env, {path: raw.env, format: raw}], pre_start: [{command: [a]}]}}",
 	}
-	f.Fuzz(func(t *testing.T, text string) {
-		variables := map[string]string{}
-		if parseRawEnvFile(strings.NewReader(text), "a.env", variables, func(string) (string, bool) { return "", false }) != nil {
-			return
-		}
-		for name, value := range variables {
-			if name == "" || !strings.Contains(text, name+"="+value) {
-				t.Errorf("%q=%q is not in %q", name, value, text)
-			}
-		}
-	})
-}
-
-func TestAnEnvFileInUTF16IsRefusedWithItsCause(t *testing.T) {
-	const text, cause = "\xff\xfeA\x00=\x00b\x00\r\x00\n\x00", "is encoded in UTF-16"
-	s := translate(t, files{"a.env": text, "compose.yaml": "services: {a: {image: x, env_file: a.env}}"})
-	s.want(t, Refused, "a.env "+cause)
-	dir := files{".env": text, "compose.yaml": "services: {a: {image: x}}"}.write(t)
-	if _, err := Load(t.Context(), Source{Dir: dir}); err == nil || !strings.Contains(err.Error(), ".env "+cause) {
-		t.Errorf("got %v, want the cause", err)
+	saved := files{}
+	for name, text := range plain {
+		saved[name], _ = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
+	}
+	want, got := translate(t, plain), translate(t, saved)
+	if len(want.Secret) == 0 || !reflect.DeepEqual(got.Spec, want.Spec) || !reflect.DeepEqual(got.Secret, want.Secret) {
+		t.Errorf("got %+v with %q, want %+v with %q", got.Spec, got.Secret, want.Spec, want.Secret)
 	}
 }

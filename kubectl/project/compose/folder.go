@@ -29,12 +29,14 @@ const (
 
 // A Binding configures how bind mounts are translated.
 type Binding struct {
-	// Synced translates bind mounts to paths in one synced copy of the project directory. If it is false, each bind mount is stored in the
-	// Secret, added to the image, or replaced by a volume.
+	// Synced translates bind mounts to paths in one synced copy of the project directory. If it is false, the files of a bind mount are
+	// stored in the Secret or added to the image, and a writable mount is a path on [names.MountsVolume].
 	Synced bool
 	// Volumes lists the environment's existing volumes. A bind mount that an earlier deployment translated to one of these volumes keeps
 	// using that volume.
 	Volumes []string
+	// Unsynced lists the paths on [names.MountsVolume] that the environment mounts. A directory without files to send stays there.
+	Unsynced []string
 	// VolumeNames holds the [Stack.VolumeNames] of earlier deployments.
 	VolumeNames map[string]string
 }
@@ -55,19 +57,27 @@ func (p *Project) Bind(to Binding) {
 	for name, binds := range p.binds {
 		for i := range binds {
 			switch b := &binds[i]; {
-			case !slices.Contains([]bindKind{bindSettings, bindData, bindSource, bindGit}, b.kind), !p.holds(b.Source):
+			case !slices.Contains([]bindKind{bindSettings, bindData, bindEmpty, bindSource, bindGit}, b.kind), !p.holds(b.Source):
 			case slices.Contains(to.Volumes, names.ComposeVolume(p.displayPath(b.Source))):
 				b.kind = bindKept
+			case (b.kind == bindEmpty || b.kind == bindData) && p.isUnsynced(*b):
+				// A volume of its own, as for a service that has declared a store since, would not have the directory's data.
+				b.kind = bindEmpty
 			case !to.Synced:
 			case !isFile(b.Source) && isDatabaseFolder(p.Services[name], b.Target):
 				// A database needs its own volume, because backups replace that volume with a dump.
-				b.kind, b.why = bindData, "it is a database's data directory"
+				b.kind, b.why = bindData, holdsDatabase
 			default:
 				b.kind = bindFolder
 			}
 		}
 	}
 	p.bindVolumes()
+}
+
+// isUnsynced reports whether the environment already mounts a bind mount's path on [names.MountsVolume].
+func (p *Project) isUnsynced(b bind) bool {
+	return slices.Contains(p.binding.Unsynced, p.onMountsVolume(b.Source))
 }
 
 func isFile(name string) bool {
@@ -103,17 +113,27 @@ func (t *translation) onVolume(local string) string {
 }
 
 func (s *service) mountSynced(key string, m steading.Mount) {
+	s.mountShared(key, names.ProjectVolume, m)
+}
+
+// mountShared mounts a path of a volume that holds the bind mounts of all services.
+func (s *service) mountShared(key, volume string, m steading.Mount) {
 	if !fits(m.SubPath, 255) {
 		s.refuse(key, "the path of %s is too long: mount a parent directory", m.Path)
 	}
-	m.Volume = names.ProjectVolume
+	m.Volume = volume
 	s.mount(key, m)
-	s.sync()
+	if volume == names.ProjectVolume {
+		s.sync()
+	}
 }
 
 func (s *service) mountFolder(b bind) {
 	if b.Volume != nil && !b.Volume.NoCopy && isEmpty(b.Source) {
 		s.changed("volumes", "%s is empty, and is not populated with the image's files from %s", s.project.displayPath(b.Source), b.Target)
+	}
+	if s.project.isUnsynced(b) {
+		s.changed("volumes", "%s is now synced, and does not have what was written there without sync; to use that data, pass --no-sync", s.project.displayPath(b.Source))
 	}
 	if to := s.onVolume(b.Source); to != "" {
 		s.mountSynced("volumes", steading.Mount{Path: b.Target, SubPath: to, ReadOnly: b.ReadOnly})
@@ -131,9 +151,9 @@ func (s *service) withinFolder(mount types.ServiceVolumeConfig) bool {
 
 // keepImageFiles replaces an anonymous volume with a mount that is updated from the image when the image changes. This differs from docker,
 // whose volume would keep the first image's packages forever.
-func (s *service) keepImageFiles(mount types.ServiceVolumeConfig) {
+func (s *service) keepImageFiles(mount types.ServiceVolumeConfig, volume string) {
 	of, _, _ := strings.Cut(mount.Source, ":") // With volumes_from, the volume belongs to another service.
-	s.mountSynced("volumes", steading.Mount{
+	s.mountShared("volumes", volume, steading.Mount{
 		Path: mount.Target, SubPath: path.Join(servicesFolder, of, mount.Target), ReadOnly: mount.ReadOnly, FollowsImage: of == s.in.Name,
 	})
 }
@@ -159,9 +179,7 @@ func (t *translation) completeFolder(services []*service) {
 		Backup json.RawMessage `json:"backup"`
 	}
 	t.extension("", t.project.Extensions, &extension, "{size: 10Gi, ignore: [tmp, '**/*.log']}")
-	if t.Sync.Size = steading.Bytes(extension.Size); extension.Size != "" && !volumeSize.MatchString(extension.Size) {
-		t.Report.Add(Refused, "", extensionKey, "write the size of the project's volume with a unit, as in {size: 10Gi}")
-	}
+	t.Sync.Size = t.projectSize(extension.Size)
 	t.Sync.Ignore = t.matcher("", extensionKey, extension.Ignore)
 	if _, taken := t.project.Volumes[names.ProjectVolume]; taken {
 		t.Report.Add(Refused, "", "volumes", names.ProjectVolume+" is reserved for the volume that holds the project directory: choose another name")
@@ -169,6 +187,14 @@ func (t *translation) completeFolder(services []*service) {
 	if i := slices.IndexFunc(t.Spec.Volumes, func(v steading.Volume) bool { return v.Name == names.ProjectVolume }); i >= 0 {
 		t.Spec.Volumes[i] = steading.Volume{Name: names.ProjectVolume, Size: t.Sync.Size, Synced: true}
 	}
+}
+
+// projectSize checks the size at the top level of x-steading, which may be empty.
+func (t *translation) projectSize(size string) steading.Bytes {
+	if size != "" && !volumeSize.MatchString(size) {
+		t.Report.Add(Refused, "", extensionKey, "write the size of the project's volume with a unit, as in {size: 10Gi}")
+	}
+	return steading.Bytes(size)
 }
 
 // planMount adds a mount's files to the sync plan, and reserves the mount points of the mounts nested in it.
@@ -230,7 +256,7 @@ func (t *translation) planOwnFiles() {
 		}
 		for _, b := range p.binds[name] {
 			switch b.kind {
-			case bindData, bindKept:
+			case bindData, bindEmpty, bindKept:
 				plan.Databases = append(plan.Databases, resolved(b.Source))
 			case bindFolder:
 				for _, file := range p.secretFiles(b.Source) {

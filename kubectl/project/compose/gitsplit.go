@@ -90,7 +90,7 @@ func (p *Project) usesOf(s steading.Service, stack *Stack) (all []use) {
 		if f.From == nil {
 			continue
 		}
-		key := "file." + s.Name + "." + notInKey.ReplaceAllString(strings.TrimPrefix(f.Path, "/"), "_")
+		key := "file." + s.Name + "." + notInKey.ReplaceAllString(strings.TrimPrefix(f.Path, names.InitialFiles)[1:], "_")
 		if len(validation.IsConfigMapKey(key)) > 0 || slices.ContainsFunc(all, func(other use) bool { return other.key == key }) {
 			key = f.From.Key
 		}

@@ -40,8 +40,6 @@ type gitView struct {
 	dir string
 	// tracked holds the mode that git records for each tracked file.
 	tracked map[string]fs.FileMode
-	// asCheckedOut is [Source.AsCheckedOut].
-	asCheckedOut bool
 	// isConverted reports whether git has converted the line endings of a tracked file for this computer.
 	isConverted func(name string) bool
 	// masked holds the variables for interpolation, with placeholders.
@@ -70,7 +68,7 @@ func newGitView(s Source) *gitView {
 		return nil
 	}
 	return &gitView{
-		earlier: *s.ForGit, asCheckedOut: s.AsCheckedOut, found: SecretInputs{EnvFiles: map[string][]string{}, Files: map[string]bool{}},
+		earlier: *s.ForGit, found: SecretInputs{EnvFiles: map[string][]string{}, Files: map[string]bool{}},
 		withheld: map[string]input{}, committedFiles: map[string]bool{},
 	}
 }

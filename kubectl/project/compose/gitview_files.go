@@ -17,17 +17,25 @@ import (
 
 // isAbsent reports whether a file was recorded as a secret input, and is missing from this checkout. g may be nil.
 func (g *gitView) isAbsent(name string) bool {
+	if !g.isInput(name) {
+		return false
+	}
+	_, err := os.Stat(name)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// isInput reports whether a file was recorded as a secret input. g may be nil.
+func (g *gitView) isInput(name string) bool {
 	if g == nil {
 		return false
 	}
 	_, isRecorded := g.earlier.Files[g.relative(name)]
-	_, err := os.Stat(name)
-	return isRecorded && errors.Is(err, fs.ErrNotExist)
+	return isRecorded
 }
 
 // completeBind adds the absent files to a classified bind mount, and records the mount if it has uncommitted files. g may be nil.
 func (g *gitView) completeBind(b *bind) {
-	if g == nil || b.kind != bindSettings && b.kind != bindData {
+	if g == nil || !slices.Contains([]bindKind{bindSettings, bindData, bindEmpty}, b.kind) {
 		return
 	}
 	source := g.relative(b.Source)
@@ -73,7 +81,7 @@ func (p *Project) readFile(file *localFile) ([]byte, error) {
 // any other file, and without a git view.
 func (p *Project) linkTarget(name string) string {
 	const maxLinks = 8
-	for i := 0; i < maxLinks && p.git != nil && !p.git.asCheckedOut && p.holds(name) && p.git.modeOf(name) == fs.ModeSymlink; i++ {
+	for i := 0; i < maxLinks && p.git != nil && p.holds(name) && p.git.modeOf(name) == fs.ModeSymlink; i++ {
 		text, err := readSmall(name)
 		if err != nil {
 			break
@@ -93,7 +101,7 @@ func (s *service) isExecutable(key string, file localFile) bool {
 	// Windows has no executable bit, so check the file's header there.
 	here := file.executable || s.project.system == "windows" && syncdir.HasExecutableHeader(file.path)
 	g := s.project.git
-	if g == nil || g.asCheckedOut || file.declaredExecutable || !g.isTracked(file.path) {
+	if g == nil || file.declaredExecutable || !g.isTracked(file.path) {
 		return here
 	}
 	inGit := g.modeOf(file.path)&0o100 != 0

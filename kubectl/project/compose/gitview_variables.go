@@ -34,7 +34,7 @@ var loaderVariables = []string{consts.ComposeProjectName, "COMPOSE_CONVERT_WINDO
 func (g *gitView) maskVariables(o *cli.ProjectOptions) {
 	// Ignore the error: a file that cannot be parsed without the shell's variables provides no committed value.
 	files := slices.DeleteFunc(slices.Clone(o.EnvFiles), func(name string) bool { return !g.isTracked(name) })
-	checkedOut, _ := dotenv.GetEnvFromFile(nil, files)
+	checkedOut, _ := envfile.Load(envfile.Parse, types.Mapping{}.Resolve, files...)
 	committed := g.committedVariables(files)
 	for name, value := range o.Environment {
 		if value != "" && !slices.Contains(loaderVariables, name) && (value != checkedOut[name] || looksSecret(name, value)) {
@@ -67,10 +67,8 @@ func (g *gitView) committedVariables(files []string) types.Mapping {
 
 // parseCommitted adds the variables of a tracked env file to values. Line endings matter for a value that has several lines.
 func (g *gitView) parseCommitted(file types.EnvFile, content []byte, values types.Mapping, lookup dotenv.LookupFn) error {
-	if !g.asCheckedOut {
-		content = g.asCommitted(file.Path, content)
-	}
-	return dotenv.ParseWithFormat(bytes.NewReader(content), file.Path, values, lookup, file.Format)
+	content = g.asCommitted(file.Path, content)
+	return dotenv.ParseWithFormat(bytes.NewReader(content), file.Path, values, lookup, formatOf(file))
 }
 
 // mask returns the masked form of a value that compose-go has looked up.
@@ -179,7 +177,7 @@ func (g *gitView) resolveEnvironment(c *types.ContainerSpec, o *origins) error {
 	c.Environment = own
 	for _, file := range c.EnvFiles {
 		if err := g.readEnvFile(file, values, lookup); err != nil {
-			return cmp.Or(envfile.CheckEncoding(file.Path), err)
+			return err
 		}
 	}
 	c.Environment = values.ToMappingWithEquals().OverrideBy(own)
@@ -208,7 +206,7 @@ func (g *gitView) readEnvFile(file types.EnvFile, values types.Mapping, lookup d
 			}
 			return g.reveal(value), isSet
 		}
-		if err := dotenv.ParseWithFormat(bytes.NewReader(content), file.Path, actual, withEarlierFiles, file.Format); err != nil {
+		if err := dotenv.ParseWithFormat(bytes.NewReader(content), file.Path, actual, withEarlierFiles, formatOf(file)); err != nil {
 			return err
 		}
 		entries = entriesOf(actual)

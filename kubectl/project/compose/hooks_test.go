@@ -15,5 +15,5 @@ func TestHooksAndStoresComeFromTheExtension(t *testing.T) {
 	}
 	s = translate(t, files{".env": "PASSWORD=hunter2", "compose.yaml": `services:
   web: {image: shop, x-steading: {hooks: {afterRestore: [login, "--password=$PASSWORD"]}}}`})
-	s.want(t, Refused, "a hook would store a variable's value in the claim")
+	s.want(t, Refused, "a hook would store a password, or a value that is not in git, in the claim")
 }

@@ -136,8 +136,6 @@ func (t *translation) topKeys() {
 		switch network := p.Networks[name]; {
 		case bool(network.External):
 			t.Report.Add(Changed, "", "networks", name+" contains only this environment's services")
-		case network.Internal:
-			t.Report.Add(Changed, "", "networks", name+" is not internal; pass --isolated to restrict the network access of all services")
 		case network.Driver != "" && network.Driver != "bridge", len(network.Ipam.Config)+len(network.DriverOpts) > 0, network.EnableIPv6 != nil, network.EnableIPv4 != nil:
 			t.Report.Add(Changed, "", "networks", "the driver and the IP addresses of "+name+" have no effect")
 		case len(network.Labels) > 0:

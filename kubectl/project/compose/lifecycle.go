@@ -15,11 +15,6 @@ import (
 // Limits of a service's postStart and preStop hooks. They are repeated here because package apis defines them only in kubebuilder markers.
 const maxLifecycleHooks, maxWordsOfHook, maxWordOfHook = 8, 32, 4096
 
-// IsPreStopVariable reports whether a variable only carries a secret value of a pre_stop hook.
-func IsPreStopVariable(v steading.ServiceVariable) bool {
-	return strings.HasPrefix(v.Name, "COMPOSE_PRE_STOP_")
-}
-
 // lifecycle translates post_start and pre_stop.
 func (s *service) lifecycle() {
 	if s.out.Once {
@@ -44,7 +39,7 @@ func (s *service) lifecycleHooks(key string, hooks []types.ServiceHook) (all []s
 	}
 	for i, hook := range hooks {
 		out := steading.LifecycleHook{User: strings.TrimSuffix(hook.User, ":"), WorkingDir: hook.WorkingDir}
-		out.Command = s.wordsOf(key, fmt.Sprintf("%s_%d", key, i), hook.Command, maxWordOfHook)
+		out.Command = s.words(fmt.Sprintf("%s_%d", key, i), hook.Command, maxWordOfHook)
 		out.Env = s.hookVariables(key, i, hook.Environment)
 		switch {
 		case len(hook.Command) == 0, len(hook.Command) > maxWordsOfHook, len(out.Env) > maxWordsOfHook:

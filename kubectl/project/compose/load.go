@@ -46,9 +46,6 @@ type Source struct {
 	Checkout *Checkout
 	// ForGit loads the project for [Project.SplitForGit]. It is the record of the last split, which is empty the first time.
 	ForGit *SecretInputs
-	// AsCheckedOut changes ForGit to the behavior of v0.9.0, which took executable bits, and the line endings of env files, from the working
-	// tree instead of git.
-	AsCheckedOut bool
 }
 
 // A Project is the resolved model that docker compose config prints, with the origins of its values.
@@ -94,6 +91,9 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	p.Warnings = slices.Concat(p.Warnings, p.unusedProfiles(), p.generatedInDotEnv())
 	p.Warnings = append(p.Warnings, envfile.Warnings(slices.Concat(p.envFiles, containerFiles(p.Project))...)...)
 	p.root = syncdir.RootOf(p.WorkingDir)
+	if s.Checkout == nil && s.ForGit == nil { // Otherwise, all compose files come from git.
+		p.findUntrackedValues(ctx)
+	}
 	p.ClassifyBinds(ctx)
 	return p, nil
 }
@@ -140,7 +140,7 @@ func (p *Project) load(ctx context.Context, s Source) (err error) {
 		return err
 	}
 	defer restore()
-	written, err := options.LoadProject(ctx)
+	written, err := loadProject(options, ctx)
 	if err != nil {
 		return explain(err, options.ConfigPaths)
 	}
@@ -167,7 +167,7 @@ func (s Source) options(more ...cli.ProjectOptionsFn) (*cli.ProjectOptions, erro
 		cli.WithWorkingDirectory(s.Dir), s.Checkout.environment, cli.WithEnvFiles(s.EnvFiles...), withDotEnv, cli.WithConfigFileEnv,
 		cli.WithDefaultConfigPath, cli.WithEnvFiles(s.EnvFiles...), withDotEnv, cli.WithDefaultProfiles(s.Profiles...), cli.WithoutEnvironmentResolution,
 	}
-	options, err := cli.NewProjectOptions(s.Files, slices.Concat(usual, more)...)
+	options, err := cli.NewProjectOptions(s.Files, append(slices.Concat(usual, more), cli.WithLoadOptions(boundInterpolation))...)
 	if err != nil {
 		return nil, err
 	}
@@ -193,18 +193,6 @@ func (s Source) envFilesOrDefault() []string {
 		return strings.Split(list, ",")
 	}
 	return s.EnvFiles
-}
-
-func checkFiles(paths []string) error {
-	if len(paths) == 0 {
-		return ErrNoFile
-	}
-	for _, path := range paths {
-		if info, err := os.Stat(path); err == nil && info.Size() > maxComposeFile { //nolint:gosec,nolintlint // The user's own file.
-			return fmt.Errorf("%s is larger than %d MiB: specify a compose file with -f", path, maxComposeFile>>20)
-		}
-	}
-	return nil
 }
 
 // logging guards the global logger, which is the compose library's only channel for warnings.

@@ -7,28 +7,43 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v2"
+
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // explain rewords compose-go's errors for the two most common mistakes: a misspelled key, and invalid YAML. For invalid YAML it adds the
 // file name, which compose-go omits.
 func explain(err error, files []string) error {
 	if place, ok := strings.CutSuffix(err.Error(), " false schema"); ok {
-		return fmt.Errorf("%s is not a valid compose file key: check its spelling and its indentation", strings.TrimPrefix(place, "validating "))
+		place = strings.TrimPrefix(place, "validating ")
+		file, _, _ := strings.Cut(place, ": ")
+		return textfile.Explain(fmt.Errorf("%s is not a valid compose file key: check its spelling and its indentation", place), readRegular(file))
+	}
+	if err.Error() == "project name must not be empty" { // compose-go has removed all other characters.
+		return fmt.Errorf("%w: set the top-level key \"name\" to a name with ASCII letters or digits", err)
 	}
 	if strings.HasPrefix(err.Error(), "yaml: ") {
-		if i := slices.IndexFunc(files, isBrokenYAML); i >= 0 {
-			return fmt.Errorf("%s: %w", files[i], err)
+		for _, file := range files {
+			if text := readRegular(file); yaml.Unmarshal(text, new(any)) != nil {
+				return textfile.ExplainYAML(fmt.Errorf("%s: %w", file, err), text)
+			}
+		}
+	}
+	for _, file := range files { // A no-break space can also give valid YAML with the wrong structure.
+		if strings.HasPrefix(err.Error(), "validating "+file) {
+			return textfile.Explain(err, readRegular(file))
 		}
 	}
 	return err
 }
 
-func isBrokenYAML(file string) bool {
-	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() { // A pipe cannot be read again.
-		return false
+// readRegular returns the text of a file, or nil if it cannot be read. It does not read a pipe, which the loader could not read again.
+func readRegular(file string) []byte {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
+		return nil
 	}
-	text, err := os.ReadFile(file) //nolint:gosec // The user's own file.
-	return err == nil && yaml.Unmarshal(text, new(any)) != nil
+	text, _ := textfile.Read(file) // The loader reports the error.
+	return text
 }
 
 // unusedProfiles returns warnings about enabled profiles that no service has. Docker accepts these silently.

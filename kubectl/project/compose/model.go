@@ -20,7 +20,7 @@ type Steps struct {
 // Resolve returns the project as docker compose reads it, and any warnings. Unlike [Load], it does not prepare the project for
 // [Translate], and does not resolve the services' env_file entries.
 func Resolve(ctx context.Context, s Source, steps Steps) (*types.Project, []string, error) {
-	p, warnings, err := readWith(ctx, s, steps, (*cli.ProjectOptions).LoadProject)
+	p, warnings, err := readWith(ctx, s, steps, loadProject)
 	if err != nil {
 		return nil, warnings, err
 	}

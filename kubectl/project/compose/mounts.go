@@ -76,12 +76,16 @@ var volumeSize = regexp.MustCompile(`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`)
 func (s *service) volume(mount types.ServiceVolumeConfig) {
 	declared, named := s.project.Volumes[mount.Source]
 	kind := declared.DriverOpts["type"]
+	tree, onlyShowsImage := s.sourceTreeAround(mount)
 	switch {
-	case !named && s.onlyShowsImage(mount):
+	case !named && onlyShowsImage && s.isOnMountsVolume(tree):
+		s.keepImageFiles(mount, names.MountsVolume)
+		return
+	case !named && onlyShowsImage:
 		s.changed("volumes", "%s contains the image's files, but data written there is not kept; use a named volume to keep the data", mount.Target)
 		return
 	case !named && s.withinFolder(mount):
-		s.keepImageFiles(mount)
+		s.keepImageFiles(mount, names.ProjectVolume)
 		return
 	case !named && s.isWatchTarget(mount):
 		return
@@ -142,18 +146,21 @@ var builtFolders = []string{
 	".angular", ".bundle", ".cache", ".git", ".gradle", ".next", ".nuxt", ".output", ".pnpm-store", ".svelte-kit", ".turbo", ".yarn",
 }
 
-// onlyShowsImage reports whether an anonymous volume only prevents the mounted source tree from hiding the image's build output. Such a
-// volume is not needed, because the source tree is copied into the image and hides nothing. The volume would also keep the first image's
-// packages forever. Only volumes in one of builtFolders qualify, because a volume at any other path may hold data.
-func (s *service) onlyShowsImage(mount types.ServiceVolumeConfig) bool {
+// sourceTreeAround returns the mounted source tree that an anonymous volume only prevents from hiding the image's build output. Such a
+// volume must not become an ordinary one, which would keep the first image's packages forever. Only volumes in one of builtFolders qualify,
+// because a volume at any other path may hold data.
+func (s *service) sourceTreeAround(mount types.ServiceVolumeConfig) (_ bind, found bool) {
 	if slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) {
-		return false
+		return bind{}, false
 	}
-	return slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool {
+	for _, b := range s.project.binds[s.in.Name] {
 		within := strings.Split(strings.TrimPrefix(mount.Target, b.Target), "/")
-		return b.kind == bindSource && below(mount.Target, b.Target) &&
-			slices.ContainsFunc(within, func(folder string) bool { return slices.Contains(builtFolders, folder) })
-	})
+		isBuilt := slices.ContainsFunc(within, func(folder string) bool { return slices.Contains(builtFolders, folder) })
+		if b.kind == bindSource && below(mount.Target, b.Target) && isBuilt {
+			return b, true
+		}
+	}
+	return bind{}, false
 }
 
 func (s *service) bind(b bind) {
@@ -179,34 +186,65 @@ func (s *service) bind(b bind) {
 		s.changed("volumes", "%s keeps its existing volume, and does not receive this computer's files", source)
 	case bindFolder:
 		s.mountFolder(b)
+	case bindEmpty:
+		s.mountWritable(b)
+		if s.project.isUnsynced(b) {
+			s.changed("volumes", "%s keeps its existing data, and does not receive this computer's files", source)
+		} else {
+			s.changed("volumes", "%s starts as an empty directory, because %s", source, b.why)
+		}
 	case bindSource:
-		if s.in.Name == s.options.Runtime {
+		s.mountFromImage(b)
+	case bindSettings:
+		s.mountFromSecret(b)
+	}
+}
+
+// mountFromImage translates a bind mount whose files are added to the service's image.
+func (s *service) mountFromImage(b bind) {
+	if s.project.isWorkspace(s.in.Name, s.options.Runtime, b) {
+		return
+	}
+	if s.isOnMountsVolume(b) {
+		s.mountWritable(b)
+	}
+	s.changed("volumes", "%s has to be in the image, because %s; edits take effect with the next \"up\"", s.project.displayPath(b.Source), b.why)
+	for _, name := range s.project.secretFiles(b.Source) {
+		relative, _ := filepath.Rel(b.Source, name) // Rel cannot fail: name is inside b.Source.
+		s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
+	}
+}
+
+// maxNamedFiles is the maximum number of files that a finding names.
+const maxNamedFiles = 5
+
+// mountFromSecret translates a bind mount whose files are stored in the Secret.
+func (s *service) mountFromSecret(b bind) {
+	source := s.project.displayPath(b.Source)
+	if b.failure != nil {
+		s.refuse("volumes", "%s is not sent: %v", source, b.failure)
+	}
+	if len(b.keys) > 0 {
+		s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), syncdir.Key)
+	}
+	if len(b.ignored) > 0 {
+		s.changed("volumes", "the files in %s that git ignores, such as %s, are not sent; to send a file, mount it with :ro", source,
+			strings.Join(b.ignored[:min(len(b.ignored), maxNamedFiles)], ", "))
+	}
+	prefix := ""
+	switch {
+	case s.isOnMountsVolume(b):
+		if !s.free("volumes", b.Target) {
 			return
 		}
-		s.changed("volumes", "%s has to be in the image, because %s; edits take effect with the next \"up\", and data written there is not kept", source, b.why)
-		for _, name := range s.project.secretFiles(b.Source) {
-			relative, _ := filepath.Rel(b.Source, name) // Rel cannot fail: name is inside b.Source.
-			s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
-		}
-	case bindSettings:
-		if b.failure != nil {
-			s.refuse("volumes", "%s is not sent: %v", source, b.failure)
-		}
-		if len(b.keys) > 0 {
-			s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), syncdir.Key)
-		}
-		if b.folder { // Mount an empty directory to hide the image's files, as docker does.
-			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
-		}
-		for _, file := range b.files {
-			if target := path.Join(b.Target, file.below); !s.hiddenIn(b, target) {
-				s.sendRepositoryFile(file, target)
-			}
-		}
-		if !b.ReadOnly && b.folder {
-			s.changed("volumes", "%s is mounted as read-only files; files added there are not kept", source)
-		} else if !b.ReadOnly {
-			s.changed("volumes", "%s is mounted as a read-only file", source)
+		s.mountWritable(b)
+		prefix = names.InitialFiles
+	case b.folder: // Mount an empty directory to hide the image's files, as docker does.
+		s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
+	}
+	for _, file := range b.files {
+		if target := path.Join(b.Target, file.below); !s.hiddenIn(b, target) {
+			s.sendRepositoryFile(file, prefix+target)
 		}
 	}
 }
@@ -291,7 +329,8 @@ func (s *service) fileObject(key, folder string, use types.FileReferenceConfig, 
 	case !s.free(key, target):
 	case generated:
 		s.addFile(steading.File{Path: target, Content: generatedsecrets.Reference(object.Environment), Executable: executable})
-	case key == "configs" && object.Environment == "" && !s.project.origins.isInterpolated(object.Content) && fits(object.Content, maxValue):
+	case key == "configs" && object.Environment == "" && !s.project.origins.isInterpolated(object.Content) && !s.project.origins.untracked[object.Content] &&
+		!HasPassword(object.Content) && fits(object.Content, maxValue):
 		s.addFile(steading.File{Path: target, Content: object.Content, Executable: executable})
 	default:
 		from := s.storeInSecret(names.ComposeFileKey(key+":"+use.Source), []byte(object.Content))

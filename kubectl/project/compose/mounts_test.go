@@ -13,7 +13,7 @@ import (
 func TestAnonymousVolumeKeepsDataWithoutSync(t *testing.T) {
 	p := load(t, files{"compose.yaml": `
 services:
-  web: {image: php, volumes: [".:/build", /build/uploads, /build/client/node_modules, /build/vendor]}
+  web: {image: php, volumes: [".:/build:ro", /build/uploads, /build/client/node_modules, /build/vendor]}
 `}.write(t))
 	p.Bind(Binding{Volumes: []string{names.ComposeVolume("web:/build/vendor")}})
 	s := Translate(p, Options{Tenant: "acme", Name: "shop"})

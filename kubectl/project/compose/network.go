@@ -137,7 +137,9 @@ func (s *service) network(services []*service) {
 		s.refuse("network_mode", "containers outside the project are not available: write service:NAME")
 	case strings.HasPrefix(mode, types.ServicePrefix):
 		s.changed("network_mode", "the network is not shared; only the ports that the other services list are reachable on this service's localhost")
-	case mode != "":
+	case mode == "none" && s.options.NoOutbound:
+		s.changed("network_mode", "the service can still connect to the environment's other services")
+	case mode != "" && mode != "none":
 		s.changed("network_mode", "the service uses the environment's network regardless of this key")
 	}
 	taken := slices.Clone(s.out.Ports)

@@ -34,6 +34,10 @@ type origins struct {
 	private map[string]string
 	// literal is the set of the strings in privatePaths into which no value was interpolated.
 	literal map[string]bool
+	// results maps each string in privatePaths, as it is written, to the results of its interpolation if they differ.
+	results map[string][]string
+	// untracked is the set of the values that are written only in untracked files. See [Project.findUntrackedValues].
+	untracked map[string]bool
 	// public is the set of the variables that are used in publicPaths.
 	public map[string]bool
 	// supplied holds the values that were interpolated in place of generated secrets, by variable.
@@ -45,7 +49,10 @@ type origins struct {
 }
 
 func newOrigins() *origins {
-	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}, supplied: map[string]string{}}
+	return &origins{
+		private: map[string]string{}, literal: map[string]bool{}, results: map[string][]string{}, untracked: map[string]bool{},
+		public: map[string]bool{}, supplied: map[string]string{},
+	}
 }
 
 // watch installs the interpolation hooks. compose-go's Substitute hook does not receive the string's path in the file, so watch also
@@ -78,6 +85,9 @@ func (o *origins) watch(options *loader.Options) {
 	casts := maps.Clone(options.Interpolate.TypeCastMapping)
 	for _, path := range privatePaths {
 		casts[path] = func(text string) (any, error) {
+			if text != written {
+				o.results[written] = append(o.results[written], text)
+			}
 			if len(used) > 0 {
 				o.private[text] = written
 			} else {

@@ -44,7 +44,9 @@ func (s *service) preStart() (tasks []steading.Service) {
 		}
 		tasks = append(tasks, task)
 	}
-	all, _ := json.Marshal(append([]steading.Service{digested(s.withEarlierStore())}, tasks...)) //nolint:errchkjson // An API type always encodes as JSON.
+	digested := s.out
+	digested.Stores = nil                                                  // Stores do not affect the pod.
+	all, _ := json.Marshal(append([]steading.Service{digested}, tasks...)) //nolint:errchkjson // An API type always encodes as JSON.
 	digest := steading.ServiceVariable{Name: preStartVariable, Value: fmt.Sprintf("%.8x", sha256.Sum256(all))}
 	for i, task := range tasks {
 		tasks[i].Env = append(tasks[i].Env, digest)
@@ -52,38 +54,6 @@ func (s *service) preStart() (tasks []steading.Service) {
 	}
 	s.changed(preStartKey, "each hook becomes a service, such as %s, that runs once for each change and not at each start", tasks[0].Name)
 	return tasks
-}
-
-// digested returns the part of a service that preStartVariable covers. It omits the settings that v0.6.0 did not translate, so that the
-// digest of an unchanged project is the same as with that release.
-func digested(s steading.Service) steading.Service {
-	s = *s.DeepCopy()
-	s.Ulimits = nil
-	s.DockerResolver = false
-	if s.Ready != nil {
-		s.Ready.TimeoutSeconds = 0
-	}
-	return s
-}
-
-// withEarlierStore returns the service with the store that v0.9.0 chose by searching the command for certain words. The store is part of
-// preStartVariable, so a better choice would otherwise run the hooks again, and restart the database.
-func (s *service) withEarlierStore() steading.Service {
-	dump, chosen := s.Dumps[s.out.Name]
-	if !chosen {
-		return s.out
-	}
-	out := dump.WithoutPassword(s.out)
-	out.Stores = nil
-	line, words := " "+strings.Join(slices.Concat(s.in.Entrypoint, s.in.Command), " "), []string{"port", " -p "}
-	if productOf(s.in).InMemory {
-		words = append(words, "pass", ".conf", "acl")
-	}
-	declined := slices.ContainsFunc(words, func(word string) bool { return strings.Contains(line, word) }) || s.in.Environment["PGPORT"] != nil
-	if store, obstacle := s.storeByImage(); obstacle == "" && !declined {
-		out.Stores = []steading.Store{store}
-	}
-	return out
 }
 
 // taskOf translates one pre_start hook into a one-off service. compose-go has already copied the service's keys into the hook, except for

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/generatedsecrets"
+	"github.com/steading-dev/steading/kubectl/cli/envfile"
 )
 
 func (s *service) image() {
@@ -39,11 +40,19 @@ var (
 	variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.-]{0,127}$`)
 	// secretName and secretValue find the secrets that are written in the compose file itself.
 	secretName  = regexp.MustCompile(`(?i)(passw(or)?d|passphrase|secret|token|(^|_)(pass|pwd?|key|salt)$|(api|private|access)_?key)`)
-	secretValue = regexp.MustCompile(`(?i)://[^/@\s]*:[^/@\s]+@|password=`)
+	secretValue = regexp.MustCompile(`(?i)://[^/@\s]*:[^/@\s]+@|password=|` + credentialInURL)
 )
+
+// credentialInURL matches a password in a URL or in a Go MySQL connection string, and a token in place of an HTTP URL's user. It does not
+// match a reference to a variable or a generated secret.
+const credentialInURL = `://[^/@\s]*:[^/@\s$][^/@\s]*@|\w:[^@\s$]+@tcp\(|https?://[\w.-]{20,}@` //nolint:gosec // A pattern.
 
 func (s *service) variables() {
 	written := s.project.written[s.in.Name].Environment
+	if n := len(s.in.Environment); n > maxEntries { // Refuse before any work for each variable. The exact limit is checked later.
+		s.refuse("environment", "the service has %d variables, but the maximum is %d: remove some", n, steading.MostServiceVariables)
+		return
+	}
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
 		switch value := s.in.Environment[name]; {
 		case generatedsecrets.IsVariable(name):
@@ -54,12 +63,17 @@ func (s *service) variables() {
 			s.unsetVariable(name)
 		case !variableName.MatchString(name):
 			s.refuse("environment", "%q is not a valid variable name: use letters, digits, _, . and -", name[:min(len(name), 20)])
-		case *value != "" && (written[name] == nil || s.project.origins.isExternalValue(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
+		case *value != "" && (written[name] == nil || s.isPrivateValue(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
 			s.addSecretVariable(name, *value)
 		default:
 			s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, Value: *value})
 		}
 	}
+}
+
+// isPrivateValue reports whether a variable's value comes from the shell, from .env or from an untracked compose file.
+func (s *service) isPrivateValue(name, value string) bool {
+	return s.project.origins.isExternalValue(name, value) || s.project.origins.untracked[value]
 }
 
 // unsetVariable removes a variable that the image may set, as docker does. The claim does not depend on whether the image really sets the
@@ -97,27 +111,46 @@ func IsSecretName(name string) bool {
 func fits(text string, most int) bool { return len(text) <= most && utf8.ValidString(text) }
 
 func (s *service) addSecretVariable(name, value string) {
+	if err := envfile.CheckSize(name, value); err != nil {
+		s.refuse("environment", "%v", err)
+	}
 	s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, From: s.storeInSecret(names.ComposeVariableKey(s.out.Name, name), []byte(value))})
 }
 
-// words returns a command for the claim. A word that is secret, or too long, is replaced by a variable.
-func (s *service) words(key string, command []string, longest int) []string {
-	return s.wordsOf(key, key, command, longest)
+var (
+	// passwordInWord matches a password in a URL or an option, unless it refers to a variable or a generated secret.
+	passwordInWord = regexp.MustCompile(`(?i)password=["']?[^\s"'$]|` + credentialInURL)
+	// optionName matches an option without a value.
+	optionName = regexp.MustCompile(`^(--[a-z][-a-z]*|-[A-Za-z])$`)
+)
+
+// HasPassword reports whether a word of a command, a script or a config has a password in a URL or an option.
+func HasPassword(text string) bool { return passwordInWord.MatchString(text) }
+
+// privateWords reports, for each word of a command, whether it must be kept out of the claim.
+func (s *service) privateWords(command []string) []bool {
+	private := s.project.origins.privateWords(command)
+	for i, word := range command {
+		// The platform reads the program's name and its options to recognize an init or a database server.
+		isProgram := i == 0 && !strings.Contains(word, " ") && (path.IsAbs(word) || productOf(s.in).Data != "")
+		isUntracked := s.project.origins.untracked[word] && word != "" && !isProgram && !optionName.MatchString(word)
+		private[i] = private[i] || isUntracked || HasPassword(word)
+	}
+	return private
 }
 
-// wordsOf is like [service.words], for a compose key that holds several commands. label is included in the generated variable names to make
-// them unique.
-func (s *service) wordsOf(key, label string, command []string, longest int) []string {
+// wordVariablePrefix starts the name of each variable that carries a word of a command.
+const wordVariablePrefix = "COMPOSE_"
+
+// words returns a command for the claim. A word that is secret, or too long, is replaced by a variable. label makes the variables' names
+// unique among the service's commands.
+func (s *service) words(label string, command []string, longest int) []string {
 	words := slices.Clone(command)
-	for i, private := range s.project.origins.privateWords(command) {
+	for i, private := range s.privateWords(command) {
 		if !private && fits(words[i], longest) {
 			continue
 		}
-		if s.in.Name == s.options.Runtime {
-			s.refuse(key, "the runtime's commands are stored as plain text in the Environment: set the value under \"environment\", and write $$NAME in a shell command")
-			return nil
-		}
-		name := fmt.Sprintf("COMPOSE_%s_%d", strings.ToUpper(label), i)
+		name := fmt.Sprintf(wordVariablePrefix+"%s_%d", strings.ToUpper(label), i)
 		s.addSecretVariable(name, words[i])
 		words[i] = "$(" + name + ")"
 	}

@@ -89,13 +89,3 @@ func TestAVolumeWithAnotherNameIsAnotherVolume(t *testing.T) {
 		t.Errorf("the volumes are %q, want one for each name, beginning with data", got)
 	}
 }
-
-func TestNewSettingsDoNotRunPreStartHooksAgain(t *testing.T) {
-	hook := func(keys string) steading.Service {
-		return translate(t, files{"compose.yaml": "services: {a: {image: x, pre_start: [{command: b}], " + keys + "}}"}).Spec.Services[0]
-	}
-	before := hook("healthcheck: {test: a, timeout: 5s, retries: 1}")
-	if diff := cmp.Diff(before, hook("healthcheck: {test: a, retries: 1}, ulimits: {core: 0}, x-steading: {dockerResolver: true}")); diff != "" {
-		t.Error(diff)
-	}
-}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/databases"
 	"github.com/steading-dev/steading/internal/databases/serverconfig"
@@ -21,19 +22,7 @@ const passwordVariable = "REDIS_PASSWORD"
 type Dump struct {
 	// Obstacle explains why the database gets no recipe. It is empty if the database gets one.
 	Obstacle string
-	// AddsPassword is true if the service got a variable with its password, which only the recipe reads.
-	AddsPassword bool
 }
-
-// WithoutPassword returns the service without the variable that was added for the recipe. It does not modify the service's slices.
-func (d Dump) WithoutPassword(s steading.Service) steading.Service {
-	if d.AddsPassword {
-		s.Env = slices.DeleteFunc(slices.Clone(s.Env), isPasswordVariable)
-	}
-	return s
-}
-
-func isPasswordVariable(v steading.ServiceVariable) bool { return v.Name == passwordVariable }
 
 // store configures backups to dump a known database. If a dump could fail or be incomplete, it records the reason, and the volumes are
 // copied instead.
@@ -62,7 +51,10 @@ func (s *service) store() {
 		store.Options = map[string]string{"port": strconv.Itoa(int(port))}
 	}
 	s.out.Stores = []steading.Store{store}
-	s.Dumps[s.out.Name] = Dump{AddsPassword: product.InMemory && s.addPassword(server.Redis())}
+	s.Dumps[s.out.Name] = Dump{}
+	if product.InMemory {
+		s.addPassword(server.Redis())
+	}
 }
 
 // storeByImage returns the store that the service's image, volumes and variables allow, or the reason why they allow none.
@@ -106,7 +98,7 @@ func (s *service) server() serverconfig.Server {
 func (s *service) mountedFile(name string) (string, bool) {
 	for _, f := range s.out.Files {
 		switch {
-		case f.Path != name:
+		case f.Path != name && f.Path != names.InitialFiles+name:
 		case f.From == nil:
 			return f.Content, true
 		default: // An uncommitted file has a placeholder instead of its content.
@@ -142,13 +134,13 @@ func (s *service) redisObstacle(r *serverconfig.Redis) string {
 	}
 }
 
-// addPassword passes the server's password to the recipe, and reports whether that needs a new variable. The password is written into the
-// claim only if the claim already contains it.
-func (s *service) addPassword(r *serverconfig.Redis) bool {
+// addPassword passes the server's password to the recipe. The password is written into the claim
+// only if the claim already contains it.
+func (s *service) addPassword(r *serverconfig.Redis) {
 	password, _ := r.Password()
 	variables := s.in.Environment.ToMapping()
 	if password == "" || cmp.Or(variables[passwordVariable], variables["VALKEY_PASSWORD"], variables["REDISCLI_AUTH"]) == password {
-		return false
+		return
 	}
 	// Prefer an existing key of the Secret, because the users of a manifest have to supply each key themselves.
 	same := slices.IndexFunc(s.out.Env, func(v steading.ServiceVariable) bool {
@@ -163,5 +155,4 @@ func (s *service) addPassword(r *serverconfig.Redis) bool {
 	default:
 		s.addSecretVariable(passwordVariable, password)
 	}
-	return true
 }

@@ -63,19 +63,18 @@ func TestADatabaseWithoutARecipeHasAReason(t *testing.T) {
 
 func TestTheRecipeGetsThePasswordWithoutDisclosingIt(t *testing.T) {
 	for keys, want := range map[string]struct {
-		key   string
-		added bool
+		key string
 	}{
-		redisKeys + "command: redis-server --requirepass hunter22":                                   {added: true},
-		redisKeys + "command: 'redis-server --requirepass ${PW}'":                                    {key: "env.db.COMPOSE_COMMAND_2", added: true},
-		redisKeys + `command: [sh, -c, "redis-server --requirepass ${PW}"]`:                          {key: "env.db.REDIS_PASSWORD", added: true},
-		redisKeys + `command: [sh, -c, "redis-server --requirepass $$A"], environment: {A: "${PW}"}`: {key: "env.db.A", added: true},
+		redisKeys + "command: redis-server --requirepass hunter22":                                   {},
+		redisKeys + "command: 'redis-server --requirepass ${PW}'":                                    {key: "env.db.COMPOSE_COMMAND_2"},
+		redisKeys + `command: [sh, -c, "redis-server --requirepass ${PW}"]`:                          {key: "env.db.REDIS_PASSWORD"},
+		redisKeys + `command: [sh, -c, "redis-server --requirepass $$A"], environment: {A: "${PW}"}`: {key: "env.db.A"},
 		redisKeys + `command: "--requirepass ${PW}", environment: {REDIS_PASSWORD: "${PW}"}`:         {key: "env.db.REDIS_PASSWORD"},
-		`image: redis, command: /redis.conf, volumes: ["data:/data", "./redis.conf:/redis.conf:ro"]`: {key: "env.db.REDIS_PASSWORD", added: true},
+		`image: redis, command: /redis.conf, volumes: ["data:/data", "./redis.conf:/redis.conf:ro"]`: {key: "env.db.REDIS_PASSWORD"},
 	} {
 		s, db := database(t, keys)
-		i := slices.IndexFunc(db.Env, isPasswordVariable)
-		if i < 0 || len(db.Stores) != 1 || s.Dumps["db"].AddsPassword != want.added {
+		i := slices.IndexFunc(db.Env, func(v steading.ServiceVariable) bool { return v.Name == passwordVariable })
+		if i < 0 || len(db.Stores) != 1 {
 			t.Fatalf("%s gives %s and %+v", keys, asJSON(t, db), s.Dumps)
 		}
 		password := db.Env[i].Value
@@ -94,14 +93,5 @@ func TestTheRecipeGetsAGeneratedPassword(t *testing.T) {
 		if diff := cmp.Diff([]steading.ServiceVariable{{Name: passwordVariable, Value: "$(STEADING_SECRET_A)"}}, db.Env); diff != "" {
 			t.Errorf("%s: -want, +got:\n%s", command, diff)
 		}
-	}
-}
-
-func TestANewRecipeDoesNotRunPreStartHooksAgain(t *testing.T) {
-	const keys = redisKeys + "command: --requirepass a, pre_start: [{command: b}]"
-	without, _ := database(t, keys+", x-steading: {stores: []}")
-	with, db := database(t, keys)
-	if diff := cmp.Diff(without.Spec.Services[0], with.Spec.Services[0]); diff != "" || len(db.Stores) != 1 {
-		t.Errorf("the stores are %+v, and the hook differs:\n%s", db.Stores, diff)
 	}
 }

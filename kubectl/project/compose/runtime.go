@@ -1,6 +1,8 @@
 package compose
 
 import (
+	"strings"
+
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -10,6 +12,12 @@ const runtimeName = "devops"
 
 // Limits of spec.runtime.
 const maxRuntimePorts, maxRuntimeVariables, maxRuntimeValue = 16, 64, 4096
+
+// carriesWord reports whether the translation has added a variable for a word of a command.
+func (s *service) carriesWord(variable string) bool {
+	_, isOwn := s.in.Environment[variable]
+	return !isOwn && strings.HasPrefix(variable, wordVariablePrefix)
+}
 
 // becomeRuntime converts the service into spec.runtime.
 func (s *service) becomeRuntime() {
@@ -28,8 +36,8 @@ func (s *service) becomeRuntime() {
 	}
 	for _, v := range out.Env {
 		switch {
-		// Keep a variable with URL placeholders in env, because placeholders are not expanded in envFrom.
-		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0:
+		// Keep the words of commands and the variables with URL placeholders in env, because neither is expanded with envFrom.
+		case v.From != nil && (s.carriesWord(v.Name) || len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0):
 			r.Env = append(r.Env, steading.Variable(v))
 		case v.From != nil:
 			s.SetRuntimeSecret(v.Name, string(s.Secret[v.From.Key]))

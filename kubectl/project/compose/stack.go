@@ -2,8 +2,11 @@ package compose
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -85,20 +88,22 @@ func (s *Stack) VersionSecretKeys(stored map[string][]byte) {
 	}
 }
 
-// versionedKey returns the revision of key that already stores the value, or else the first unused revision.
+// versionedKey returns the revision of key that already stores the value, or else the revision after the highest. It does not reuse the
+// lower revisions that have been pruned, because the claims in backups still refer to them.
 func versionedKey(stored map[string][]byte, key string, value []byte) string {
 	var found string
+	var next int
 	for candidate, data := range stored {
-		if names.IsComposeRevision(candidate, key) && bytes.Equal(data, value) && (found == "" || candidate < found) {
+		if !names.IsComposeRevision(candidate, key) {
+			continue
+		}
+		revision, _ := strconv.Atoi(strings.TrimSuffix(candidate, "."+key)) // Revision 0 has no number.
+		next = max(next, revision+1)
+		if bytes.Equal(data, value) && (found == "" || candidate < found) {
 			found = candidate
 		}
 	}
-	for revision := 0; found == ""; revision++ {
-		if _, taken := stored[names.ComposeRevision(key, revision)]; !taken {
-			found = names.ComposeRevision(key, revision)
-		}
-	}
-	return found
+	return cmp.Or(found, names.ComposeRevision(key, next))
 }
 
 // References returns the containers' references to the keys of a Secret.

@@ -31,6 +31,8 @@ type Options struct {
 	Forwarded bool
 	// OwnImages is true if the images are built only for this environment, so that build arguments may use the environment's URLs.
 	OwnImages bool
+	// NoOutbound is true if the services can connect to nothing outside the environment. Internal networks require that.
+	NoOutbound bool
 	// Inspect fetches an image's configuration. Default: no registry is queried.
 	Inspect Inspect
 }
@@ -68,7 +70,7 @@ func Translate(p *Project, o Options) *Stack {
 		(*service).image, (*service).build, (*service).envFiles, (*service).variables, (*service).command, (*service).process,
 		(*service).once, (*service).knownCommand,
 		(*service).ports, (*service).health, (*service).resources, (*service).ulimits, (*service).secrets, (*service).mounts, (*service).develop,
-		(*service).store, (*service).aliases, (*service).lifecycle,
+		(*service).keepMountsOutOfStores, (*service).store, (*service).aliases, (*service).lifecycle,
 		(*service).restart, (*service).pullPolicy, (*service).dockerOnly,
 	} {
 		for _, s := range services {
@@ -79,6 +81,7 @@ func Translate(p *Project, o Options) *Stack {
 		s.order(services)
 		s.links(services)
 		s.network(services)
+		s.internal()
 	}
 	for _, s := range services {
 		t.Spec.Services = append(t.Spec.Services, s.preStart()...)
@@ -91,6 +94,7 @@ func Translate(p *Project, o Options) *Stack {
 		s.otherKeys()
 	}
 	t.completeFolder(services)
+	t.completeMountsVolume()
 	t.expose(services)
 	t.backup()
 	t.topKeys()

@@ -73,7 +73,7 @@ func (t *translation) script(c command) (script string, local bool) {
 
 func (t *translation) step(name, script string, local bool, when steading.SetupTime) {
 	script = t.preamble + script
-	if local || t.localPreamble || len(script) > longestWord {
+	if local || t.localPreamble || compose.HasPassword(script) || len(script) > longestWord {
 		key := "DEVCONTAINER_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_"))
 		t.secret[key], script = script, `eval "$`+key+`"`
 	}

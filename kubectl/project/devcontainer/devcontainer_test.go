@@ -214,7 +214,8 @@ func TestNoValueOfDotEnvIsInTheRuntime(t *testing.T) {
 		".devcontainer/.env", "A=hidden-1", ".devcontainer/app.env", "B=hidden-2", ".devcontainer/compose.yaml",
 		`services: {app: {image: a, environment: [A], env_file: app.env, command: "run ${A}", healthcheck: {test: "check ${A}"}}}`))
 	wantIn(t, fmt.Sprintf("%s", stack.RuntimeSecret), "A:hidden-1", "B:hidden-2")
-	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "command the runtime's commands are stored as plain text in the Environment", "healthcheck the runtime's")
+	wantIn(t, fmt.Sprintf("%s", stack.Secret), "COMPOSE_COMMAND_1:hidden-1", "COMPOSE_HEALTHCHECK_0:check hidden-1")
+	wantIn(t, string(must(yaml.Marshal(stack.Spec.Runtime))), "$(COMPOSE_COMMAND_1)", "name: COMPOSE_COMMAND_1")
 	if public := string(must(yaml.Marshal(stack.Spec))) + fmt.Sprint(stack.Report); strings.Contains(public, "hidden") {
 		t.Errorf("a value is public:\n%s", public)
 	}
@@ -228,7 +229,7 @@ func TestAllRefusedKeysAreReportedTogether(t *testing.T) {
 
 func TestInvalidFileReportsTheCause(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                     "line 2",
+		"":                                     "the file is empty",
 		"{\n\"image\": \"a\"\n\"name\": 1}":    "line 3",
 		"[]":                                   "one object",
 		"{}":                                   "set one of the keys image",
@@ -264,4 +265,11 @@ func FuzzAFileIsTranslatedOrRefused(f *testing.F) {
 func TestAMachineNeedsACopyInsteadOfAClone(t *testing.T) {
 	_, stack := translate(t, repository(t, "https://git.example.com/acme/shop.git", fileName, `{"image": "a"}`), func(p *Plan) { p.OnMachine = true })
 	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "pass --copy")
+}
+
+func TestAPasswordInALifecycleCommandStaysOutOfTheClaim(t *testing.T) {
+	_, stack := translate(t, repository(t, shopURL, fileName, `{"image": "x", "postCreateCommand": "migrate postgres://app:hush@db/shop"}`))
+	if claim := string(must(yaml.Marshal(stack.Spec))); strings.Contains(claim, "hush") || !strings.Contains(claim, "$DEVCONTAINER_POSTCREATECOMMAND") {
+		t.Errorf("the claim is:\n%s", claim)
+	}
 }

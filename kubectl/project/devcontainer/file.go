@@ -17,6 +17,8 @@ import (
 	"strings"
 
 	"github.com/tailscale/hujson"
+
+	"github.com/steading-dev/steading/internal/textfile"
 )
 
 // largestFile is the maximum size of a devcontainer.json, in bytes.
@@ -135,10 +137,17 @@ func (f *File) parse(text []byte) error {
 	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > maxBrackets {
 		return errors.New("the file is larger than 1 MiB, or has more than 10000 lists and objects")
 	}
-	// Append a newline, to terminate a comment on the file's last line.
-	text, err := hujson.Standardize(append(bytes.TrimPrefix(text, []byte("\ufeff")), '\n'))
+	written, err := textfile.Decode(text)
 	if err != nil {
-		return errors.New(strings.TrimPrefix(err.Error(), "hujson: "))
+		return err
+	}
+	if len(bytes.TrimSpace(written)) == 0 {
+		return errors.New("the file is empty: write an object with at least the key \"image\"")
+	}
+	// Append a newline, to terminate a comment on the file's last line.
+	text, err = hujson.Standardize(append(written, '\n'))
+	if err != nil {
+		return textfile.Explain(errors.New(strings.TrimPrefix(err.Error(), "hujson: ")), written)
 	}
 	if json.Unmarshal(text, &f.keys) != nil {
 		return errors.New("the file must contain one object in braces")

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/shellword"
@@ -97,7 +98,7 @@ func (t *translation) overridesCommand() bool { return ptr.Deref(t.OverrideComma
 
 func (t *translation) process() {
 	if t.overridesCommand() {
-		t.runtime.Command, t.runtime.Args = []string{"/bin/sh", "-c", "while sleep 86400; do :; done"}, nil
+		t.runtime.Command, t.runtime.Args = process.IdleCommand(), nil
 	}
 	if ptr.Deref(t.Init, false) {
 		t.runtime.Init = t.Init

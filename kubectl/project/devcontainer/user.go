@@ -3,15 +3,15 @@ package devcontainer
 import (
 	"cmp"
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/kubectl/project/compose"
+	"github.com/steading-dev/steading/kubectl/project/dockerfile"
 )
 
 // official matches the official dev container images, which name a remote user in their label devcontainer.metadata.
@@ -100,18 +100,18 @@ func dockerfileOf(build *types.BuildConfig) string {
 func baseOf(build *types.BuildConfig) string {
 	text := build.DockerfileInline
 	if text == "" {
-		content, _ := os.ReadFile(dockerfileOf(build)) // The build reports read errors.
+		content, _ := textfile.Read(dockerfileOf(build)) // The build reports read errors.
 		text = string(content)
 	}
 	base, stages := "", map[string]string{}
-	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
-		words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return strings.HasPrefix(word, "--") })
-		if len(words) < 2 || !strings.EqualFold(words[0], "FROM") {
+	for _, words := range dockerfile.Split(text) {
+		_, operands := dockerfile.SplitFlags(words[1:])
+		if len(operands) == 0 || !strings.EqualFold(words[0].Text, "FROM") {
 			continue
 		}
-		base = cmp.Or(stages[words[1]], words[1])
-		if len(words) == 4 {
-			stages[words[3]] = base
+		base = cmp.Or(stages[operands[0].Text], operands[0].Text)
+		if len(operands) == 3 {
+			stages[operands[2].Text] = base
 		}
 	}
 	return cmp.Or(stages[build.Target], base)

@@ -2,7 +2,6 @@
 package manifest
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -12,7 +11,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/client/gitops"
+	"github.com/steading-dev/steading/internal/gitops"
+	"github.com/steading-dev/steading/internal/textfile"
 	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
@@ -46,17 +46,28 @@ func Of(e *steading.Environment) *Manifest {
 // Read returns the only Environment in a stream of YAML documents. It skips other kinds, and rejects unknown fields.
 func Read(r io.Reader) (*steading.Environment, error) {
 	text, err := io.ReadAll(r)
+	if err == nil {
+		text, err = textfile.Decode(text)
+	}
 	if err != nil {
 		return nil, err
 	}
+	e, err := parse(text)
+	if err != nil {
+		return nil, textfile.ExplainYAML(err, text)
+	}
+	return e, nil
+}
+
+func parse(text []byte) (*steading.Environment, error) {
 	var found []*steading.Environment
-	for documents := yamlstream.Documents(text); ; {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			break
-		}
+	documents, err := yamlstream.Documents(text)
+	if err != nil {
+		return nil, err
+	}
+	for _, document := range documents {
 		var kind metav1.TypeMeta
-		if err := errors.Join(err, yaml.Unmarshal(document, &kind)); err != nil {
+		if err := yaml.Unmarshal(document, &kind); err != nil {
 			return nil, err
 		}
 		if kind != environmentType {

@@ -8,6 +8,8 @@ import (
 	"sync"
 
 	"github.com/moby/patternmatcher"
+
+	"github.com/steading-dev/steading/kubectl/cli/filename"
 )
 
 // A Reason explains why a path is not sent. In messages it follows the words "left out".
@@ -48,10 +50,11 @@ func isDatabase(entries []fs.FileInfo) bool {
 	return slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return slices.Contains(databaseFiles, e.Name()) })
 }
 
-// InGitDir reports whether a local path below root is a .git directory, or is inside one. It ignores case, as some file systems do.
+// InGitDir reports whether a path below root is a .git directory, or is inside one. It accepts every spelling that some file system
+// treats as .git, including the short name on Windows.
 func InGitDir(root, local string) bool {
-	below := strings.Split(filepath.ToSlash(strings.TrimPrefix(local, root)), "/")
-	return slices.ContainsFunc(below, func(name string) bool { return strings.EqualFold(name, ".git") })
+	below := strings.Split(filename.FoldPath(filepath.ToSlash(strings.TrimPrefix(local, root))), "/")
+	return slices.Contains(below, ".git") || slices.Contains(below, "git~1")
 }
 
 // reasonFor returns the reason why a path below a source is excluded regardless of git, or "".

@@ -79,7 +79,7 @@ func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change
 		return nil, err
 	}
 	all, goneFolders := f.incoming(c.Record, changes)
-	renames := &renamer{Folder: f, client: c, updatesRecord: c.Extended && !o.Copies, listings: listings{}, remote: map[string]map[string]filesync.Kind{}}
+	renames := &renamer{Folder: f, client: c, updatesRecord: !o.Copies, listings: listings{}, remote: map[string]map[string]filesync.Kind{}}
 	if err := renames.renameAliases(ctx, all); err != nil {
 		return nil, err
 	}

@@ -12,29 +12,16 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// withEachAgent runs a test twice: with the current protocol, and with only the requests that the v0.4.0 agent supports.
-func withEachAgent(t *testing.T, files map[string]string, test func(*testing.T, *world)) {
-	for name, extended := range map[string]bool{"this agent": true, "the agent of v0.4.0": false} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, files)
-			w.send()
-			want(t, "the agent is extended", w.client.Extended, true)
-			w.client.Extended = extended
-			test(t, w)
-		})
-	}
-}
-
 func TestFetchedFilesThatAScanLeavesOutStayInTheEnvironment(t *testing.T) {
-	withEachAgent(t, map[string]string{".gitignore": "uploads/\n", "page": "1"}, func(t *testing.T, w *world) {
-		write(t, w.there, map[string]string{"uploads/a": "photo", "main.tfstate": "state"})
-		want(t, "fetched", w.fetch(FetchOptions{}, "uploads"), map[string]error{"uploads/a": nil, "main.tfstate": nil})
-		want(t, "removed by the next sync", w.send().Removed, nil)
-		want(t, "fetched again", w.fetch(FetchOptions{}), map[string]error{})
-		must(t, os.RemoveAll(filepath.Join(w.here, "uploads")))
-		w.send()
-		want(t, "there", filesOf(t, w.there), []string{".gitignore", "main.tfstate", "page", "uploads/a"})
-	})
+	w := newWorld(t, map[string]string{".gitignore": "uploads/\n", "page": "1"})
+	w.send()
+	write(t, w.there, map[string]string{"uploads/a": "photo", "main.tfstate": "state"})
+	want(t, "fetched", w.fetch(FetchOptions{}, "uploads"), map[string]error{"uploads/a": nil, "main.tfstate": nil})
+	want(t, "removed by the next sync", w.send().Removed, nil)
+	want(t, "fetched again", w.fetch(FetchOptions{}), map[string]error{})
+	must(t, os.RemoveAll(filepath.Join(w.here, "uploads")))
+	w.send()
+	want(t, "there", filesOf(t, w.there), []string{".gitignore", "main.tfstate", "page", "uploads/a"})
 }
 
 func TestAFetchedFileStaysInTheEnvironmentWhenGitIgnoresItLater(t *testing.T) {
@@ -59,35 +46,33 @@ func TestFilesFetchedByAColleagueSurviveTheOwnersNextSync(t *testing.T) {
 }
 
 func TestFetchingChangesNoFileInTheEnvironment(t *testing.T) {
-	withEachAgent(t, map[string]string{"app.db": "0", "run": "#!0"}, func(t *testing.T, w *world) {
-		write(t, w.there, map[string]string{"app.db": "1", "run": "#!1", "private": "1"})
-		must(t, os.Chmod(filepath.Join(w.there, "private"), 0o600))
-		w.fetch(answering(func([]*Incoming) bool {
-			write(t, w.there, map[string]string{"run": "#!2"})
-			return true
-		}))
-		want(t, "here", read(t, w.here), map[string]string{"app.db": "1", "run": "+x #!1", "private": "1"})
-		want(t, "there", read(t, w.there), map[string]string{"app.db": "1", "run": "+x #!2", "private": "1"})
-		want(t, "the mode", modeOf(t, filepath.Join(w.there, "private")), 0o600)
+	w := newWorld(t, map[string]string{"app.db": "0", "run": "#!0"})
+	w.send()
+	write(t, w.there, map[string]string{"app.db": "1", "run": "#!1", "private": "1"})
+	must(t, os.Chmod(filepath.Join(w.there, "private"), 0o600))
+	w.fetch(answering(func([]*Incoming) bool {
+		write(t, w.there, map[string]string{"run": "#!2"})
+		return true
+	}))
+	want(t, "here", read(t, w.here), map[string]string{"app.db": "1", "run": "+x #!1", "private": "1"})
+	want(t, "there", read(t, w.there), map[string]string{"app.db": "1", "run": "+x #!2", "private": "1"})
+	want(t, "the mode", modeOf(t, filepath.Join(w.there, "private")), 0o600)
 
-		write(t, w.there, map[string]string{"app.db": "2"})
-		r := w.send()
-		want(t, "a live file after the next sync", read(t, w.there)["app.db"], "2")
-		if w.client.Extended {
-			want(t, "sent", r.Sent, nil)
-			want(t, "the mode after the next sync", modeOf(t, filepath.Join(w.there, "private")), fs.FileMode(0o600))
-		}
-	})
+	write(t, w.there, map[string]string{"app.db": "2"})
+	r := w.send()
+	want(t, "a live file after the next sync", read(t, w.there)["app.db"], "2")
+	want(t, "sent", r.Sent, nil)
+	want(t, "the mode after the next sync", modeOf(t, filepath.Join(w.there, "private")), fs.FileMode(0o600))
 }
 
 func TestEditingAFetchedFileDoesNotCauseAConflict(t *testing.T) {
-	withEachAgent(t, map[string]string{"db/first": "1"}, func(t *testing.T, w *world) {
-		write(t, w.there, map[string]string{"db/first": "2", "db/new/second": "2"})
-		w.fetch(FetchOptions{})
-		write(t, w.here, map[string]string{"db/first": "3", "db/new/second": "3"})
-		want(t, "conflicts", w.send().Conflicts, nil)
-		want(t, "there", read(t, w.there), read(t, w.here))
-	})
+	w := newWorld(t, map[string]string{"db/first": "1"})
+	w.send()
+	write(t, w.there, map[string]string{"db/first": "2", "db/new/second": "2"})
+	w.fetch(FetchOptions{})
+	write(t, w.here, map[string]string{"db/first": "3", "db/new/second": "3"})
+	want(t, "conflicts", w.send().Conflicts, nil)
+	want(t, "there", read(t, w.there), read(t, w.here))
 }
 
 func TestAWatchWithAnOlderScanLeavesFetchedFilesAlone(t *testing.T) {
@@ -131,28 +116,28 @@ func TestOnlyHarmlessUnignoredFilesAreFetchedWithoutAPrompt(t *testing.T) {
 }
 
 func TestScriptsAndDeletionsShareOnePrompt(t *testing.T) {
-	withEachAgent(t, map[string]string{"run": "#!1", "views/posts/index": "1", "views/home": "1", "edited": "1"}, func(t *testing.T, w *world) {
-		write(t, w.there, map[string]string{"run": "#!2"})
-		write(t, w.here, map[string]string{"edited": "mine"})
-		must(t, os.RemoveAll(filepath.Join(w.there, "views/posts")))
-		must(t, os.Remove(filepath.Join(w.there, "edited")))
-		before := read(t, w.here)
-		for _, refused := range []error{ErrDeclined, nil} {
-			want(t, "here before an agreement", read(t, w.here), before)
-			var shown []string
-			outcomes := w.fetch(answering(func(asked []*Incoming) bool {
-				for _, in := range asked {
-					shown = append(shown, w.Shown(in.Path)+" "+string(in.Here)+">"+string(in.Inside))
-				}
-				return refused == nil
-			}))
-			want(t, "the question", shown, []string{"run #!1>#!2", "views/posts/index 1>"})
-			want(t, "outcomes", outcomes, map[string]error{"run": refused, "views/posts/index": refused, "edited": ErrEditedHere})
-		}
-		want(t, "here", read(t, w.here), map[string]string{"run": "+x #!2", "views": "/", "views/home": "1", "edited": "mine"})
-		want(t, "conflicts", w.send().Conflicts, nil)
-		want(t, "there", read(t, w.there), read(t, w.here))
-	})
+	w := newWorld(t, map[string]string{"run": "#!1", "views/posts/index": "1", "views/home": "1", "edited": "1"})
+	w.send()
+	write(t, w.there, map[string]string{"run": "#!2"})
+	write(t, w.here, map[string]string{"edited": "mine"})
+	must(t, os.RemoveAll(filepath.Join(w.there, "views/posts")))
+	must(t, os.Remove(filepath.Join(w.there, "edited")))
+	before := read(t, w.here)
+	for _, refused := range []error{ErrDeclined, nil} {
+		want(t, "here before an agreement", read(t, w.here), before)
+		var shown []string
+		outcomes := w.fetch(answering(func(asked []*Incoming) bool {
+			for _, in := range asked {
+				shown = append(shown, w.Shown(in.Path)+" "+string(in.Here)+">"+string(in.Inside))
+			}
+			return refused == nil
+		}))
+		want(t, "the question", shown, []string{"run #!1>#!2", "views/posts/index 1>"})
+		want(t, "outcomes", outcomes, map[string]error{"run": refused, "views/posts/index": refused, "edited": ErrEditedHere})
+	}
+	want(t, "here", read(t, w.here), map[string]string{"run": "+x #!2", "views": "/", "views/home": "1", "edited": "mine"})
+	want(t, "conflicts", w.send().Conflicts, nil)
+	want(t, "there", read(t, w.there), read(t, w.here))
 }
 
 func TestEditDuringThePromptIsKept(t *testing.T) {

@@ -41,6 +41,13 @@ func modeOf(t *testing.T, file string) os.FileMode {
 	return info.Mode().Perm()
 }
 
+func TestSmallFilesCountWithTheirInodes(t *testing.T) {
+	tree := newWorld(t, map[string]string{"a": "", "b": "", "c": ""}).scan()
+	if got := tree.VolumeBytes(); got < 3*16<<10 || got <= tree.Bytes {
+		t.Errorf("three empty files with %d bytes of blocks count as %d bytes", tree.Bytes, got)
+	}
+}
+
 func TestExcludedPathsAreReported(t *testing.T) {
 	w := newWorld(t, map[string]string{
 		".gitignore": "vendor\n.env\n*.pyc\n.aws\n", "app.py": "", "only/app.pyc": "", "vendor/lib.php": "", "vendor/.ssh/id": "", ".env": "",

@@ -30,7 +30,15 @@ func mayBeKey(name string) bool {
 
 // keyText returns the content of a file that may contain a key, and nil for any other file.
 func keyText(local string, info fs.FileInfo) []byte {
-	if !info.Mode().IsRegular() || info.Size() > maxKeyFile || !mayHoldKey(info.Name()) {
+	if !mayHoldKey(info.Name()) {
+		return nil
+	}
+	return readKeyCandidate(local, info)
+}
+
+// readKeyCandidate returns the content of a regular file that is small enough to be a key, and nil for any other file.
+func readKeyCandidate(local string, info fs.FileInfo) []byte {
+	if !info.Mode().IsRegular() || info.Size() > maxKeyFile {
 		return nil
 	}
 	text, _ := os.ReadFile(local) //nolint:gosec // A file of the caller's project. One that cannot be read is not sent either.

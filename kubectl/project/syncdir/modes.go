@@ -6,24 +6,17 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
+
+	"github.com/steading-dev/steading/agent/filesync"
 )
 
 // scriptExtensions lists the extensions of the files whose first bytes a sync reads to check whether they are executables. Other files are
 // not opened, because opening every file is slow on Windows.
 var scriptExtensions = []string{"", ".sh", ".bash", ".py", ".rb", ".pl"}
 
-// modeOf returns the mode that a file gets on the volume. Files are world-writable, except in read-only sources. Files with the extension
-// .cnf are not world-writable either, because MySQL would ignore such a configuration file.
+// modeOf returns the mode that a file gets on the volume.
 func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
-	mode := fs.FileMode(0o666)
-	if s.ReadOnly || strings.HasSuffix(name, ".cnf") {
-		mode = 0o644
-	}
-	if local&0o100 != 0 {
-		mode |= 0o111
-	}
-	return mode
+	return filesync.ModeOf(name, local, s.ReadOnly)
 }
 
 // guessesMode reports whether the mode from the file system is unreliable. On Windows no file is executable. Under WSL every file on a

@@ -100,7 +100,7 @@ func (f *Folder) candidates(c *filesync.Client, found []filesync.Change, named [
 		local, valid := f.safeLocalOf(s, one.Path)
 		change := Change{Change: one, Local: local, New: !sent, invalid: !valid}
 		switch {
-		case one.Path != s.To && f.reasonFor(s, change.Local, one.Path) != "", isGitPath(one.Path):
+		case one.Path != s.To && f.reasonFor(s, change.Local, one.Path) != "", InGitDir("", one.Path):
 		case change.New && one.Size == 0 && one.Kind == filesync.File && f.isPlace(one.Path):
 		case strings.Contains(path.Base(one.Path), filesync.ConflictSuffix) && !slices.Contains(named, change.Local):
 		default:
@@ -139,22 +139,6 @@ func (f *Folder) tracked(ctx context.Context, c *filesync.Client, changes []Chan
 		}
 	}
 	return kept, err
-}
-
-// isGitPath reports whether a path has a .git element, including the alternative spellings that macOS and Windows accept.
-func isGitPath(name string) bool {
-	for part := range strings.SplitSeq(name, "/") {
-		visible := strings.Map(func(r rune) rune {
-			if r >= 0x200c && r <= 0x206f || r == 0xfeff {
-				return -1
-			}
-			return r
-		}, strings.ToLower(strings.TrimRight(part, ". ")))
-		if visible == ".git" || visible == "git~1" {
-			return true
-		}
-	}
-	return false
 }
 
 // behindLink reports whether a parent directory of a path, below Root, is a symlink.

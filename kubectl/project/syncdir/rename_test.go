@@ -32,35 +32,28 @@ func (w *world) renameThere(from, to string) {
 }
 
 func TestARenameThatChangesOnlyCaseIsAppliedAsARename(t *testing.T) {
-	for name, extended := range map[string]bool{"this agent": true, "the agent of v0.4.0": false} {
-		t.Run(name, func(t *testing.T) {
-			w := newCaseInsensitiveWorld(t, map[string]string{
-				".gitignore": "*.log", "navbar.js": "1", "edited.js": "1", "mine.js": "1", "src/ui/button.js": "1", "src/old.js": "1", "src/debug.log": "1",
-			})
-			w.client.Extended = extended
-			for _, pair := range [][2]string{{"navbar.js", "NavBar.js"}, {"edited.js", "Edited.js"}, {"mine.js", "Mine.js"}, {"src", "Src"}, {"Src/ui", "Src/UI"}} {
-				w.renameThere(pair[0], pair[1])
-			}
-			w.renameThere("Src/UI/button.js", "Src/UI/Button.js")
-			w.renameThere("Src/old.js", "Src/new.js")
-			write(t, w.there, map[string]string{"Edited.js": "theirs"})
-			write(t, w.here, map[string]string{"mine.js": "mine"})
-
-			want(t, "outcomes", w.fetch(agreeing), map[string]error{
-				"NavBar.js": nil, "Edited.js": nil, "Mine.js": nil, "Src": nil, "Src/UI": nil, "Src/UI/Button.js": nil, "Src/old.js": nil, "Src/new.js": nil,
-			})
-			want(t, "here", read(t, w.here), map[string]string{
-				".gitignore": "*.log", "NavBar.js": "1", "Edited.js": "theirs", "Mine.js": "mine",
-				"Src": "/", "Src/UI": "/", "Src/UI/Button.js": "1", "Src/new.js": "1", "Src/debug.log": "1",
-			})
-			r := w.send()
-			want(t, "conflicts", r.Conflicts, nil)
-			if extended {
-				want(t, "sent or removed", append(r.Sent, r.Removed...), []string{"project/Mine.js"})
-			}
-			want(t, "fetched again", w.fetch(agreeing), map[string]error{})
-		})
+	w := newCaseInsensitiveWorld(t, map[string]string{
+		".gitignore": "*.log", "navbar.js": "1", "edited.js": "1", "mine.js": "1", "src/ui/button.js": "1", "src/old.js": "1", "src/debug.log": "1",
+	})
+	for _, pair := range [][2]string{{"navbar.js", "NavBar.js"}, {"edited.js", "Edited.js"}, {"mine.js", "Mine.js"}, {"src", "Src"}, {"Src/ui", "Src/UI"}} {
+		w.renameThere(pair[0], pair[1])
 	}
+	w.renameThere("Src/UI/button.js", "Src/UI/Button.js")
+	w.renameThere("Src/old.js", "Src/new.js")
+	write(t, w.there, map[string]string{"Edited.js": "theirs"})
+	write(t, w.here, map[string]string{"mine.js": "mine"})
+
+	want(t, "outcomes", w.fetch(agreeing), map[string]error{
+		"NavBar.js": nil, "Edited.js": nil, "Mine.js": nil, "Src": nil, "Src/UI": nil, "Src/UI/Button.js": nil, "Src/old.js": nil, "Src/new.js": nil,
+	})
+	want(t, "here", read(t, w.here), map[string]string{
+		".gitignore": "*.log", "NavBar.js": "1", "Edited.js": "theirs", "Mine.js": "mine",
+		"Src": "/", "Src/UI": "/", "Src/UI/Button.js": "1", "Src/new.js": "1", "Src/debug.log": "1",
+	})
+	r := w.send()
+	want(t, "conflicts", r.Conflicts, nil)
+	want(t, "sent or removed", append(r.Sent, r.Removed...), []string{"project/Mine.js"})
+	want(t, "fetched again", w.fetch(agreeing), map[string]error{})
 }
 
 func TestARepeatedFetchFromAColleagueKeepsARenamedFile(t *testing.T) {

@@ -259,7 +259,7 @@ func (w walk) child(ctx context.Context, parent walkEntry, e fs.FileInfo) error 
 	at.ignored = parent.ignored || at.git.ignores(at.local)
 	text := keyText(at.local, e)
 	at.key = parent.key || isKey(e.Name()) || text != nil && ageIdentity.Match(text) ||
-		w.selection != nil && w.selection.WithoutEnv && e.Name() == ".env" && !e.IsDir()
+		w.selection != nil && w.selection.ForImage && IsCredential(at.local, e)
 	why, err := w.reasonAt(ctx, at)
 	if err != nil {
 		return err

@@ -26,8 +26,8 @@ type Selection struct {
 	// WithIgnored also includes the files that git ignores, except for credential files such as private keys. It is implied for a directory
 	// whose entire content git ignores.
 	WithIgnored bool
-	// WithoutEnv treats every .env file like a private key, which is included only if git tracks it.
-	WithoutEnv bool
+	// ForImage includes the files for which [IsCredential] is true only if git tracks them.
+	ForImage bool
 	// Max is the maximum number of files and directories. Zero means no limit.
 	Max int
 }

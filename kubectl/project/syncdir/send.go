@@ -158,7 +158,7 @@ func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
 		case !f.isHere(name):
 			c.Remove(name)
 		// The file was created in the environment, so keep the file and remove only its entry in the volume's record.
-		case was.Adopted() && c.Extended && r.Tree.leavesOut(name):
+		case was.Adopted() && r.Tree.leavesOut(name):
 			c.Adopt(name, filesync.Entry{})
 			continue
 		default:

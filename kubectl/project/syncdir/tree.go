@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/internal/diskspace"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 )
 
@@ -29,6 +30,10 @@ type Tree struct {
 	// removed from the volume.
 	unread []string
 }
+
+// VolumeBytes returns how much of a volume's size the tree takes. That exceeds Bytes for many small files, because the number of inodes of
+// ext4 depends on the volume's size.
+func (t *Tree) VolumeBytes() int64 { return max(t.Bytes, int64(len(t.files))*diskspace.BytesPerInode) }
 
 // HasFolder reports whether the tree has a folder at a path of the volume.
 func (t *Tree) HasFolder(name string) bool { return t.files[name].Kind == filesync.Folder }

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-docker
   namespace: acme-dev
 spec:
@@ -27,7 +27,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -46,7 +46,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -209,7 +209,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -230,7 +230,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -252,7 +252,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -269,7 +269,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -27,7 +27,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -50,7 +50,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -183,7 +183,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -207,7 +207,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-git
   namespace: acme-dev
 ---
@@ -222,7 +222,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-variables
   namespace: acme-dev
 ---
@@ -235,7 +235,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-web
   namespace: acme-dev
 spec:
@@ -256,7 +256,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-debug
   namespace: acme-dev
 spec:
@@ -280,7 +280,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -297,7 +297,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -27,7 +27,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -57,7 +57,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -211,7 +211,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -233,7 +233,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -250,7 +250,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:

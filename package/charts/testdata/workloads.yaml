@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -27,7 +27,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -57,7 +57,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -211,7 +211,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -233,7 +233,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -400,7 +400,7 @@ spec:
   selector:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
-    steading.dev/revision: d160e80ecdc590ab70277667
+    steading.dev/revision: 60bcc655c75d81586d7c319e
     steading.dev/service: db
 ---
 apiVersion: v1
@@ -479,7 +479,7 @@ metadata:
       from its registry: ask the operator for a pull Secret'
     steading.dev/image-facts: '{"image":"postgres:17","volumes":["/var/lib/postgresql/data"],"cmd":["postgres"]}'
     steading.dev/needs: ""
-    steading.dev/template: dc6a8f0bb47af0f46daedf46
+    steading.dev/template: 286d86c3cb0de82069ae64f2
   labels:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
@@ -503,11 +503,11 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: service
         steading.dev/memory: 1Gi
-        steading.dev/preparation: 40f57ce1b7b143bcc5e0cb10
+        steading.dev/preparation: 9d2591a82e35e0d3ff9726ff
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: service
-        steading.dev/revision: d160e80ecdc590ab70277667
+        steading.dev/revision: 60bcc655c75d81586d7c319e
         steading.dev/service: db
     spec:
       affinity:
@@ -531,6 +531,9 @@ spec:
         - /.steading/bin/agent
         - as
         - postgres
+        - /.steading/bin/agent
+        - init
+        - "10"
         - postgres
         env:
         - name: STEADING_TENANT
@@ -603,7 +606,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.10.0
+        image: ghcr.io/steading-dev/agent:0.11.0
         name: agent
         resources:
           limits:
@@ -667,14 +670,14 @@ metadata:
   annotations:
     steading.dev/full-start: localhost, and an alias with _ or a dot, need a sidecar
     steading.dev/needs: acme-devops-service-db
-    steading.dev/template: 7c27a0c46b7ff77f24aaf413
+    steading.dev/template: bf2d56092be8e0e661dfe82d
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.10.0
+    helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -692,7 +695,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: devops
-        steading.dev/preparation: f649f5507017465ddd1e5e00
+        steading.dev/preparation: 023fcf8a32fcf1a2ed16f7ae
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: runtime
@@ -767,7 +770,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.10.0
+        image: ghcr.io/steading-dev/agent:0.11.0
         name: agent
         resources:
           limits:
@@ -791,7 +794,6 @@ spec:
       - command:
         - /.steading/bin/agent
         - prepare
-        - "2147483648"
         - ""
         - ""
         image: ghcr.io/acme/acme-devops:1.4.2
@@ -884,7 +886,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"local":{"db":[5432]}}'
-        image: ghcr.io/steading-dev/agent:0.10.0
+        image: ghcr.io/steading-dev/agent:0.11.0
         name: link
         resources:
           limits:

@@ -5,5 +5,3 @@ kind: Tenant
 metadata: {name: example, namespace: steading-system}
 spec:
   owners: [{kind: Group, name: example-admins}]
-  # Nightly backups, if the platform has a bucket or the built-in store. A deleted environment's backups are kept for 30 days.
-  backup: {schedule: "0 3 * * *", keepObsolete: 30d}

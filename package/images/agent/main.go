@@ -6,6 +6,8 @@
 //	agent ssh HOST COMMAND       acts as git's ssh for that repository
 //	agent sample [PEER|PORT...]  prints an activity sample from /proc
 //	agent inspect                prints the open ports, and the VOLUMEs that are not persisted
+//	agent volumes PATH...        prints the free space and inodes of the file systems at these paths
+//	agent redis-save PORT DIR    makes a Redis server save its keys, and prints whether that failed
 //	agent init SECONDS COMMAND   runs the command, reaps orphans and forwards signals
 //	agent stop SECONDS           terminates the processes that the main process would not terminate
 //	agent post-start HOOKS       runs the postStart hooks
@@ -13,8 +15,8 @@
 //	agent setup PLAN COMMAND     runs the set-up steps, and execs the command
 //	agent check -- [COMMAND]     fails during the set-up, and afterwards runs the command of a readiness check
 //	agent probe PORT PATH        runs the readiness probe against a port, or with -- runs a command
-//	agent start PLAN COMMAND     replaces the init containers in a quick start, and execs the command
-//	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
+//	agent start PLAN COMMAND     waits for the dependencies, and execs the command
+//	agent prepare HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 //	agent freeze ID TIME ALL     suspends the container's processes for a backup, and starts agent thaw-later ID
 //	agent thaw ID                resumes the suspended processes
 //	agent prepare-service PLAN   fills a service's volumes, and waits for its dependencies
@@ -67,11 +69,13 @@ import (
 	"github.com/steading-dev/steading/agent/networkcheck"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/redissave"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/agent/setupsteps"
 	"github.com/steading-dev/steading/agent/truststores"
 	"github.com/steading-dev/steading/agent/userprocs"
+	"github.com/steading-dev/steading/agent/volumeusage"
 )
 
 func main() {
@@ -126,6 +130,10 @@ func run(ctx context.Context, args []string) error {
 		return sample(activity.ParseInternalTraffic(args[1:]))
 	case len(args) == 1 && args[0] == "inspect":
 		return inspect()
+	case len(args) > 1 && args[0] == volumeusage.Command:
+		return json.NewEncoder(os.Stdout).Encode(volumeusage.Measure(args[1:]))
+	case len(args) == 3 && args[0] == redissave.Command:
+		return saveKeys(ctx, args[1], args[2])
 	case len(args) > 2 && args[0] == "init":
 		return runInit(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":
@@ -137,13 +145,13 @@ func run(ctx context.Context, args []string) error {
 	case len(args) > 2 && args[0] == setupsteps.Command:
 		return setupsteps.Main(ctx, args[1], args[2:])
 	case len(args) > 1 && args[0] == "check":
-		return afterSetup(commandCheck(args[2:]))(ctx)
+		return runCheck(ctx, args[2:])
 	case len(args) > 1 && args[0] == probe.Command:
 		return runProbe(ctx, args[1:])
 	case len(args) > 2 && args[0] == service.StartCommand:
 		return start(ctx, args[1], args[2:])
-	case len(args) > 3 && args[0] == "prepare":
-		return prepare(args[1], args[2], args[3], args[4:])
+	case len(args) > 2 && args[0] == "prepare":
+		return prepare(args[1], args[2], args[3:])
 	case len(args) > 1 && (args[0] == freeze.Freeze || args[0] == freeze.Thaw || args[0] == freeze.Timer):
 		return runFreeze(ctx, self, args)
 	case len(args) == 2 && args[0] == service.PrepareCommand:

@@ -36,8 +36,16 @@ func runProbe(ctx context.Context, args []string) error {
 	container, _ := os.Readlink("/proc/self/ns/mnt") // On error, the first check after a crash is delayed.
 	marker := "/dev/shm/.steading-ready-" + strings.Trim(container, "mnt:[]")
 	timeout, _ := time.ParseDuration(os.Getenv(probe.TimeoutVariable) + "s") // If the variable is unset, the default applies.
-	return probe.Probe{Check: afterSetup(then), Timeout: timeout, Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
+	return probe.Probe{Check: afterSetup(then), Pending: isPending, Timeout: timeout, Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
 }
+
+// runCheck runs the startup probe, which passes once the container's command has started and the given command succeeds.
+func runCheck(ctx context.Context, command []string) error {
+	probe.Probe{Pending: isPending, Now: time.Now, Sleep: time.Sleep}.AwaitStart()
+	return afterSetup(commandCheck(command))(ctx)
+}
+
+func isPending() bool { return setupsteps.Pending("/proc") }
 
 func openPorts() []int32 {
 	ports, _ := portcheck.Listening("/proc") // On error, the check waits for the entrypoint to finish.
@@ -48,7 +56,7 @@ func openPorts() []int32 {
 // has failed and has no retries left.
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
-		if setupsteps.Pending("/proc") {
+		if isPending() {
 			return errors.New("the command has not started: the container is waiting for other services or running its set-up steps")
 		}
 		switch result := results.Read(); {

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -32,11 +31,7 @@ const (
 	longestNote = 1000
 )
 
-func prepare(size, home, workingDir string, declared []string) error {
-	bytes, err := strconv.ParseFloat(size, 64)
-	if err != nil {
-		return fmt.Errorf("cannot read the size of the home volume: %w", err)
-	}
+func prepare(home, workingDir string, declared []string) error {
 	mounts, err := imagevolumes.ReadMounts()
 	if err != nil {
 		return err
@@ -47,7 +42,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 	keepAccount := slices.Contains(declared, imagevolumes.UserHome)
 	declared = slices.DeleteFunc(declared, func(path string) bool { return path == imagevolumes.UserHome })
 	report, err := imagevolumes.Prepare(imagevolumes.Job{
-		Volume: volumeMount, Size: int64(bytes), Home: home, Declared: declared, Mounts: mounts,
+		Volume: volumeMount, Home: home, Declared: declared, Mounts: mounts,
 		Account: imagevolumes.OwnAccount(), KeepAccount: keepAccount, WorkingDir: workingDir, Log: os.Stderr,
 	})
 	if err != nil {
@@ -72,6 +67,7 @@ func withAgent(report imagevolumes.Report, home string) imagevolumes.Report {
 func writeReport(report imagevolumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
+	report.Outdated = fmt.Sprintf("%.*s", longestNote, report.Outdated)
 	if len(strings.Join(report.Filled, "")) > longestNote {
 		report.Agent, report.Filled = "", nil // report.Filled is too long for the termination message, so disable the quick start.
 	}
@@ -79,7 +75,7 @@ func writeReport(report imagevolumes.Report) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(terminationLog, message, 0o600); err != nil {
+	if err := os.WriteFile(terminationLog, message, 0o600); err != nil { //nolint:gosec,nolintlint // The path is a constant.
 		return err
 	}
 	if len(report.Missing) > 0 {
@@ -94,11 +90,19 @@ func runInit(ctx context.Context, seconds string, command []string) error {
 	if err != nil {
 		return err
 	}
-	code, err := process.Init(ctx, command, timeout, os.Stdout, os.Stderr)
-	if err == nil {
-		os.Exit(code)
+	exit, err := process.Start(ctx, command, timeout)
+	if err != nil {
+		return err
 	}
-	return err
+	if exit.Advice != "" {
+		fmt.Fprintln(os.Stderr, exit.Advice)
+		_ = os.WriteFile(terminationLog, []byte(exit.Advice), 0o600) // On error, the log still has the advice.
+	}
+	if exit.Code != 0 {
+		reportFailedVolume()
+	}
+	os.Exit(exit.Code)
+	return nil
 }
 
 func stop(ctx context.Context, self, seconds string) error {

@@ -33,19 +33,19 @@ func prepareService(ctx context.Context, argument string) error {
 	if err != nil {
 		return err
 	}
-	missing, err := plan.Run(ctx, service.Pod{Home: service.HomeMount, Mounts: mounts, Hosts: hosts, DNS: service.OwnDNS(), Log: os.Stderr})
+	report, err := plan.Run(ctx, service.Pod{Home: service.HomeMount, Mounts: mounts, Hosts: hosts, DNS: service.OwnDNS(), Log: os.Stderr})
 	if err != nil {
 		return err
 	}
-	report := imagevolumes.Report{Missing: missing, Filled: plan.Filled()}
+	report.Filled = plan.Filled()
 	if plan.KeepAgent {
 		report = withAgent(report, service.HomeMount)
 	}
 	return writeReport(report)
 }
 
-// start waits for the service's dependencies, and then execs the command. It replaces the init containers in a quick start, in which a pod
-// runs without them because an earlier pod has prepared the volumes.
+// start waits for the service's dependencies, and then execs the command. In a quick start, it also checks that the volumes that an
+// earlier pod has prepared still have their files.
 func start(ctx context.Context, argument string, command []string) error {
 	plan, err := service.Parse[service.Start](argument)
 	if err != nil {

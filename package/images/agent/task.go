@@ -42,6 +42,7 @@ func exitFailed(code int) {
 	if exists(stoppingFile) { // Stopped by the kubelet: keep a failed hook's termination message.
 		os.Exit(code)
 	}
+	reportFailedVolume()
 	retries := service.Retries{Folder: service.PodFolder, Limit: os.Getenv(service.RetriesVariable)}
 	err := retries.RecordFailure()
 	if err == nil && retries.Exhausted() {
@@ -87,7 +88,8 @@ func runTask(ctx context.Context, task service.Task, seconds string, command []s
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, stopSignals...)
 	return task.Run(func() (int, error) {
-		code, err := process.Init(ctx, command, timeout, stdout, stderr)
+		exit, err := process.Init(ctx, command, timeout, stdout, stderr)
+		code := exit.Code
 		if code == 0 && (len(signals) > 0 || exists(stoppingFile)) { // The command exited because it was stopped, so it did not complete.
 			code = 128 + int(syscall.SIGTERM)
 		}

@@ -101,7 +101,8 @@ spec:
                           weekly: 4
                         description: |-
                           Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
-                          weekly. Lowering the numbers deletes backups immediately.
+                          weekly. Lowering the numbers deletes backups immediately. Backups from before v0.11.0 are deleted only while spec.backup.schedule is
+                          set to a cron expression.
                         properties:
                           daily:
                             description: Daily retains the newest backup of each day,
@@ -141,30 +142,28 @@ spec:
                         type: object
                       keepDeleted:
                         description: |-
-                          KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
-                          value is how long that backup is retained, such as 30d. Default: no such backup is taken.
+                          KeepDeleted is how long the last backup is retained, which is taken before an environment is deleted, before it expires, and before
+                          one of its components is removed. With "none", no such backup is taken. Default: 30d, and none for previews, for the environments of
+                          coding agents, and on clusters that cannot reach the store.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
                         - message: write one number up to 9999 followed by the unit
-                            s, m, h or d, such as 90m or 14d; for no limit, leave
-                            the field out
-                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                            s, m, h or d, such as 30d; to take no backup before a
+                            deletion, write none
+                          rule: self.matches('^([1-9][0-9]{0,3}[smhd]|none)$')
                       keepObsolete:
                         description: |-
-                          KeepObsolete is how long a backup that no user requested is retained after its purpose has ended, such as 30d. For scheduled backups,
-                          the period starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts
-                          when they finish. Backups that were taken while the field was not set are never deleted by it, and a shorter period applies only to
-                          new backups. While the field is set, spec.backup.schedule skips previews and the environments of coding agents, and a copy of an
-                          environment that names no backup gets the newest backup that a user requested as files, even if there are newer backups. Default:
-                          these backups are retained until an operator deletes them.
+                          KeepObsolete is how long a backup that no user requested is retained after its purpose has ended. For scheduled backups, the period
+                          starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts when they
+                          finish. With "forever", they are retained until an operator deletes them. Backups that were taken without a period never get one,
+                          and a shorter period applies only to new backups. Default: 30d, and forever for backups and Secrets from before v0.11.0.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
                         - message: write one number up to 9999 followed by the unit
-                            s, m, h or d, such as 90m or 14d; for no limit, leave
-                            the field out
-                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                            s, m, h or d, such as 30d; for no limit, write forever
+                          rule: self.matches('^([1-9][0-9]{0,3}[smhd]|forever)$')
                       minInterval:
                         default: 12h
                         description: MinInterval is the shortest time that an environment's
@@ -202,9 +201,9 @@ spec:
                         maxLength: 128
                         type: string
                       schedule:
-                        description: 'Schedule as a cron expression, such as "0 3
-                          * * *". Default: only environments that set their own spec.backup.schedule
-                          are backed up.'
+                        description: |-
+                          Schedule as a cron expression. With "none", only environments that set their own spec.backup.schedule are backed up. The schedule
+                          skips previews and the environments of coding agents. Default: "0 3 * * *", which also skips clusters that cannot reach the store.
                         maxLength: 128
                         type: string
                       timeZone:
@@ -298,6 +297,12 @@ spec:
               atProvider:
                 description: AtProvider is the observed state.
                 properties:
+                  defaultsSince:
+                    description: |-
+                      DefaultsSince is when the platform's backup defaults began to apply to the tenant. The default schedule starts then, and the default
+                      of keepObsolete deletes no Secret that was created earlier.
+                    format: date-time
+                    type: string
                   endedScratch:
                     description: |-
                       EndedScratch names the temporary environment of the last finished rehearsal (a test restore), until that environment has been
@@ -315,7 +320,8 @@ spec:
                     type: string
                   problems:
                     description: Problems lists all current problems of the scheduled
-                      backups. The condition BackedUp describes the first problem.
+                      backups. The condition BackedUp has the reason of the first,
+                      and describes each.
                     items:
                       description: A BackupProblem is a problem of a tenant's scheduled
                         backups.

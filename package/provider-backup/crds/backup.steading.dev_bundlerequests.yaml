@@ -100,9 +100,8 @@ spec:
                   export:
                     description: |-
                       Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
-                      backup of the environment that is complete and has no defect. A new environment that starts from another existing environment prefers
-                      the newest backup that a user requested as files, if that environment sets spec.backup.files or the Tenant sets
-                      spec.backup.keepObsolete.
+                      backup of the environment that is complete and has no defect. For a copy of another existing environment, see spec.backup.files of
+                      that environment.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:

@@ -149,8 +149,8 @@ spec:
                               x-kubernetes-list-type: atomic
                             timeoutSeconds:
                               description: TimeoutSeconds is how long each command
-                                may take. After a timeout, its container is restarted.
-                                Default 300.
+                                may take. After a timeout, it is killed, and the hook
+                                fails. Default 300.
                               format: int32
                               maximum: 21600
                               minimum: 1
@@ -168,8 +168,8 @@ spec:
                             rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                         keepVolumes:
                           description: |-
-                            KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
-                            a later component of the same name reuses them. Set it before you remove the component. Default false.
+                            KeepVolumes retains the Secrets of a component without volumes when it is removed from the list. A component's volumes are always
+                            retained, with its Secrets, and are listed in status.keptVolumes. Default false.
                           type: boolean
                         name:
                           description: |-

@@ -104,9 +104,8 @@ spec:
                   export:
                     description: |-
                       Export names the TenantExport that created the backup. The TenantExport object does not have to exist anymore. Default: the newest
-                      backup of the environment that is complete and has no defect. A new environment that starts from another existing environment prefers
-                      the newest backup that a user requested as files, if that environment sets spec.backup.files or the Tenant sets
-                      spec.backup.keepObsolete.
+                      backup of the environment that is complete and has no defect. For a copy of another existing environment, see spec.backup.files of
+                      that environment.
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -404,9 +403,9 @@ spec:
                           restore leaves out.
                         properties:
                           dataMissing:
-                            description: DataMissing is true if the reason is ServerBroken,
-                              and the backup does not contain the server's volumes
-                              in place of its dump.
+                            description: |-
+                              DataMissing is true if the backup has no data of the omitted store. For the reason ServerBroken, it is false if the backup contains
+                              the server's volumes in place of its dump.
                             type: boolean
                           message:
                             description: Message is a human-readable explanation.
@@ -416,6 +415,10 @@ spec:
                             type: string
                           reason:
                             description: Reason is a machine-readable, one-word cause.
+                            type: string
+                          receiver:
+                            description: Receiver is the service or component that
+                              should have received the data from a restore.
                             type: string
                         required:
                         - message
@@ -511,6 +514,12 @@ spec:
                               compression.
                             format: int64
                             type: integer
+                          diskBytes:
+                            description: |-
+                              DiskBytes is the space that the data needs on a volume: the blocks of the files without their holes, or the size of the databases.
+                              It is absent if it is unknown.
+                            format: int64
+                            type: integer
                           emptied:
                             description: Emptied is true once the server's volumes
                               have been emptied for the reason given in damage.
@@ -537,6 +546,11 @@ spec:
                                 format: int64
                                 type: integer
                             type: object
+                          inodes:
+                            description: Inodes is the number of files and directories
+                              in the copy of a volume.
+                            format: int64
+                            type: integer
                           kind:
                             description: Kind is the name of the store's recipe, or
                               "command".
@@ -649,9 +663,9 @@ spec:
                     leaves out.
                   properties:
                     dataMissing:
-                      description: DataMissing is true if the reason is ServerBroken,
-                        and the backup does not contain the server's volumes in place
-                        of its dump.
+                      description: |-
+                        DataMissing is true if the backup has no data of the omitted store. For the reason ServerBroken, it is false if the backup contains
+                        the server's volumes in place of its dump.
                       type: boolean
                     message:
                       description: Message is a human-readable explanation.
@@ -661,6 +675,10 @@ spec:
                       type: string
                     reason:
                       description: Reason is a machine-readable, one-word cause.
+                      type: string
+                    receiver:
+                      description: Receiver is the service or component that should
+                        have received the data from a restore.
                       type: string
                   required:
                   - message
@@ -788,8 +806,8 @@ spec:
                     type: object
                   expiresAt:
                     description: |-
-                      ExpiresAt is when the bundle will be deleted, unless notice.until is later. If it is absent, the retention policy or an operator
-                      deletes the bundle.
+                      ExpiresAt is when the bundle will be deleted, unless notice.until or hold.until is later. If it is absent, the retention policy or
+                      an operator deletes the bundle.
                     format: date-time
                     type: string
                   failedChecks:
@@ -833,6 +851,51 @@ spec:
                       runtime and the services were frozen.
                     format: int64
                     type: integer
+                  hold:
+                    description: |-
+                      Hold postpones every automatic deletion of a backup that has data which later backups do not have, or that had a date before its
+                      environment was recreated.
+                    properties:
+                      losses:
+                        description: Losses lists the data that the backup has, and
+                          that a later backup does not have.
+                        items:
+                          description: A Loss names data that is missing from a later
+                            backup.
+                          properties:
+                            name:
+                              description: Name of the volume, database, Secret or
+                                omission.
+                              type: string
+                            reason:
+                              description: Reason is Omitted, Removed, Shrunk or Emptied.
+                              type: string
+                            reported:
+                              description: Reported is true if the Tenant's condition
+                                BackedUp reports the loss, for as long as the hold
+                                lasts and the data has not returned.
+                              type: boolean
+                          required:
+                          - name
+                          - reason
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      until:
+                        description: |-
+                          Until is the earliest time of an automatic deletion. It is set only on the last backup before a loss, on an inherited backup, and on
+                          the backup of a move.
+                        format: date-time
+                        type: string
+                    type: object
+                  inheritedUntil:
+                    additionalProperties:
+                      format: date-time
+                      type: string
+                    description: |-
+                      InheritedUntil maps a deleted environment in lineage to the start time of the newest backup that was inherited from it. Later backups
+                      of that environment keep their dates. Absent for backups that were taken before v0.11.0.
+                    type: object
                   lineage:
                     description: |-
                       Lineage holds the UID of the composite of the Environment that was backed up, followed by the UIDs of the deleted environments that
@@ -860,6 +923,12 @@ spec:
                       backups that it depends on are retained for seven more days.
                     format: date-time
                     type: string
+                  moveEndedAt:
+                    description: |-
+                      MoveEndedAt is when the move that took this backup was finished or given up. The backup is held until seven days later. Absent
+                      while the move is unfinished, and for other backups.
+                    format: date-time
+                    type: string
                   name:
                     description: Name of the environment.
                     type: string
@@ -870,9 +939,9 @@ spec:
                         leaves out.
                       properties:
                         dataMissing:
-                          description: DataMissing is true if the reason is ServerBroken,
-                            and the backup does not contain the server's volumes in
-                            place of its dump.
+                          description: |-
+                            DataMissing is true if the backup has no data of the omitted store. For the reason ServerBroken, it is false if the backup contains
+                            the server's volumes in place of its dump.
                           type: boolean
                         message:
                           description: Message is a human-readable explanation.
@@ -882,6 +951,10 @@ spec:
                           type: string
                         reason:
                           description: Reason is a machine-readable, one-word cause.
+                          type: string
+                        receiver:
+                          description: Receiver is the service or component that should
+                            have received the data from a restore.
                           type: string
                       required:
                       - message
@@ -900,6 +973,10 @@ spec:
                     description: Notice postpones every automatic deletion of a backup
                       that was imported, rediscovered in the bucket, or found overdue.
                     properties:
+                      overdue:
+                        description: Overdue is true if the notice was given because
+                          the backup should already have been deleted.
+                        type: boolean
                       until:
                         description: Until is the earliest time of an automatic deletion.
                         format: date-time
@@ -913,6 +990,30 @@ spec:
                     required:
                     - until
                     type: object
+                  objects:
+                    description: Objects lists the tenant's Secrets and ConfigMaps
+                      that the backup contains. Absent for backups that were taken
+                      before v0.11.0.
+                    items:
+                      description: A SavedObject describes a Secret or ConfigMap in
+                        a backup. It contains nothing that is derived from the values.
+                      properties:
+                        keys:
+                          description: Keys holds a short digest of the name of each
+                            key.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        name:
+                          description: Name is the object's kind and name, such as
+                            "Secret app-key".
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   obsolescence:
                     description: |-
                       Obsolescence records when the Tenant's spec.backup.keepObsolete deletes a scheduled backup or a safety copy. Absent for other
@@ -923,6 +1024,11 @@ spec:
                           CompositeUID is the UID of the composite of the Environment that the backup belongs to. It changes when a deleted environment is
                           recreated from its backups.
                         type: string
+                      defaultsApply:
+                        description: DefaultsApply is true if the platform's backup
+                          defaults may delete the backup. It is false for backups
+                          from before v0.11.0.
+                        type: boolean
                       minPeriod:
                         description: |-
                           MinPeriod is the longest value that spec.backup.keepObsolete has had since the backup was taken. If the field was not set at that
@@ -973,8 +1079,8 @@ spec:
                     description: Reason for the phase.
                     type: string
                   restarted:
-                    description: Restarted explains why the runtime or services were
-                      restarted instead of frozen. Absent if none was restarted.
+                    description: Restarted explains which workloads were restarted
+                      instead of frozen, and why. Absent if none was restarted.
                     type: string
                   safetyOf:
                     description: SafetyOf is set for a safety copy. It names the TenantRestore
@@ -1042,6 +1148,12 @@ spec:
                             compression.
                           format: int64
                           type: integer
+                        diskBytes:
+                          description: |-
+                            DiskBytes is the space that the data needs on a volume: the blocks of the files without their holes, or the size of the databases.
+                            It is absent if it is unknown.
+                          format: int64
+                          type: integer
                         emptied:
                           description: Emptied is true once the server's volumes have
                             been emptied for the reason given in damage.
@@ -1068,6 +1180,11 @@ spec:
                               format: int64
                               type: integer
                           type: object
+                        inodes:
+                          description: Inodes is the number of files and directories
+                            in the copy of a volume.
+                          format: int64
+                          type: integer
                         kind:
                           description: Kind is the name of the store's recipe, or
                             "command".
@@ -1204,6 +1321,12 @@ spec:
                         compression.
                       format: int64
                       type: integer
+                    diskBytes:
+                      description: |-
+                        DiskBytes is the space that the data needs on a volume: the blocks of the files without their holes, or the size of the databases.
+                        It is absent if it is unknown.
+                      format: int64
+                      type: integer
                     emptied:
                       description: Emptied is true once the server's volumes have
                         been emptied for the reason given in damage.
@@ -1229,6 +1352,11 @@ spec:
                           format: int64
                           type: integer
                       type: object
+                    inodes:
+                      description: Inodes is the number of files and directories in
+                        the copy of a volume.
+                      format: int64
+                      type: integer
                     kind:
                       description: Kind is the name of the store's recipe, or "command".
                       type: string

@@ -322,9 +322,9 @@ spec:
                             minimum: 1
                             type: integer
                           timeoutSeconds:
-                            description: |-
-                              TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
-                              Default: 10.
+                            description: 'TimeoutSeconds is how long one run of the
+                              check may take. It has no effect on a machine. Default:
+                              10.'
                             format: int32
                             maximum: 600
                             minimum: 1

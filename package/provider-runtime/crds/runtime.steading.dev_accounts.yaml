@@ -182,8 +182,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               ended:
-                description: Ended lists the IDs of the sessions and sign-in links
-                  that v0.5.0 issued and that are no longer valid.
+                description: |-
+                  Ended lists the IDs of the sessions and sign-in links that v0.5.0 issued and that are no longer valid. Only releases up to
+                  v0.10.0 read it, for example after a rollback.
                 items:
                   maxLength: 32
                   type: string
@@ -191,9 +192,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               epoch:
-                description: |-
-                  Epoch is a random value that is set at the first sign-in, and replaced when all sessions are revoked. While it is empty, the Account
-                  also accepts the sessions, cookies and tokens that Steading v0.5.0 issued.
+                description: Epoch is a random value that is replaced when all sessions
+                  are revoked. It may be empty before the first such revocation.
                 maxLength: 32
                 type: string
               groups:

@@ -863,15 +863,17 @@ spec:
                     format: date-time
                     type: string
                   keptVolumes:
-                    description: KeptVolumes are the volumes that are retained from
-                      removed components.
+                    description: KeptVolumes are the volumes that are retained after
+                      a change or the removal of a chart.
                     items:
                       description: A KeptVolume is a volume claim that is retained
-                        from a removed component, or that was removed from spec.volumes.
+                        after a change has removed it from a component, from spec.volumes
+                        or from the runtime.
                       properties:
                         component:
                           description: Component that the volume belonged to. Empty
-                            if it was an entry of spec.volumes.
+                            if it was an entry of spec.volumes, or the docker sidecar's
+                            volume.
                           type: string
                         inUse:
                           description: |-

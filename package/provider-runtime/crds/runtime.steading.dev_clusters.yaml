@@ -399,6 +399,11 @@ spec:
                     description: Reachable is true if the API server responds and
                       accepts the stored credential.
                     type: boolean
+                  rejectedCredential:
+                    description: RejectedCredential identifies the spec's credential
+                      in the same way, if it was tried and cannot replace the stored
+                      credential.
+                    type: string
                   unclaimed:
                     description: |-
                       Unclaimed describes what the cluster holds of the tenant's environments that the platform has no record of, for example after a

@@ -438,7 +438,7 @@ spec:
                     type: object
                   closed:
                     description: Closed is true while the hosts respond with 503 during
-                      a restore.
+                      a restore, or have no routes because no gate can send that response.
                     type: boolean
                   exposed:
                     description: Exposed reports whether the DNS names and the routes

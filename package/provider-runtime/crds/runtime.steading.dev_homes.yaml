@@ -105,8 +105,8 @@ spec:
                     properties:
                       backup:
                         description: |-
-                          Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing the field deletes
-                          no existing backups.
+                          Backup specifies when the tenant's environments are backed up, and how long the backups are retained. Default: on a platform with
+                          backup storage, each environment is backed up every night and before its deletion.
                         properties:
                           keep:
                             default:
@@ -114,7 +114,8 @@ spec:
                               weekly: 4
                             description: |-
                               Keep specifies which scheduled backups of each environment are retained. The newest is always retained. Default: 7 daily and 4
-                              weekly. Lowering the numbers deletes backups immediately.
+                              weekly. Lowering the numbers deletes backups immediately. Backups from before v0.11.0 are deleted only while spec.backup.schedule is
+                              set to a cron expression.
                             properties:
                               daily:
                                 description: Daily retains the newest backup of each
@@ -154,30 +155,29 @@ spec:
                             type: object
                           keepDeleted:
                             description: |-
-                              KeepDeleted enables a backup before an environment is deleted, before it expires, and before one of its components is removed. The
-                              value is how long that backup is retained, such as 30d. Default: no such backup is taken.
+                              KeepDeleted is how long the last backup is retained, which is taken before an environment is deleted, before it expires, and before
+                              one of its components is removed. With "none", no such backup is taken. Default: 30d, and none for previews, for the environments of
+                              coding agents, and on clusters that cannot reach the store.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
                             - message: write one number up to 9999 followed by the
-                                unit s, m, h or d, such as 90m or 14d; for no limit,
-                                leave the field out
-                              rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                                unit s, m, h or d, such as 30d; to take no backup
+                                before a deletion, write none
+                              rule: self.matches('^([1-9][0-9]{0,3}[smhd]|none)$')
                           keepObsolete:
                             description: |-
-                              KeepObsolete is how long a backup that no user requested is retained after its purpose has ended, such as 30d. For scheduled backups,
-                              the period starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts
-                              when they finish. Backups that were taken while the field was not set are never deleted by it, and a shorter period applies only to
-                              new backups. While the field is set, spec.backup.schedule skips previews and the environments of coding agents, and a copy of an
-                              environment that names no backup gets the newest backup that a user requested as files, even if there are newer backups. Default:
-                              these backups are retained until an operator deletes them.
+                              KeepObsolete is how long a backup that no user requested is retained after its purpose has ended. For scheduled backups, the period
+                              starts when their environment is deleted or expires. For safety copies, TenantRestores and failed TenantExports, it starts when they
+                              finish. With "forever", they are retained until an operator deletes them. Backups that were taken without a period never get one,
+                              and a shorter period applies only to new backups. Default: 30d, and forever for backups and Secrets from before v0.11.0.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
                             - message: write one number up to 9999 followed by the
-                                unit s, m, h or d, such as 90m or 14d; for no limit,
-                                leave the field out
-                              rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                                unit s, m, h or d, such as 30d; for no limit, write
+                                forever
+                              rule: self.matches('^([1-9][0-9]{0,3}[smhd]|forever)$')
                           minInterval:
                             default: 12h
                             description: MinInterval is the shortest time that an
@@ -217,9 +217,9 @@ spec:
                             maxLength: 128
                             type: string
                           schedule:
-                            description: 'Schedule as a cron expression, such as "0
-                              3 * * *". Default: only environments that set their
-                              own spec.backup.schedule are backed up.'
+                            description: |-
+                              Schedule as a cron expression. With "none", only environments that set their own spec.backup.schedule are backed up. The schedule
+                              skips previews and the environments of coding agents. Default: "0 3 * * *", which also skips clusters that cannot reach the store.
                             maxLength: 128
                             type: string
                           timeZone:
@@ -449,8 +449,9 @@ spec:
                               none.'
                             properties:
                               access:
-                                description: Access applies to environments that do
-                                  not set spec.expose.access. Default Public.
+                                description: |-
+                                  Access applies to environments that do not set spec.expose.access. Default Team, or Public for an environment on a machine, which
+                                  does not support sign-in.
                                 enum:
                                 - Owners
                                 - Team
@@ -478,9 +479,9 @@ spec:
                                 type: string
                             type: object
                           maxAge:
-                            description: 'MaxAge is the age at which every environment
-                              expires at the latest, with a day''s notice. Default:
-                              no limit.'
+                            description: |-
+                              MaxAge is the age at which every environment expires at the latest, with a day's notice, even if it has the annotation
+                              steading.dev/protected. Default: no limit.
                             maxLength: 32
                             type: string
                             x-kubernetes-validations:
@@ -1148,7 +1149,8 @@ spec:
                         default: Fallback
                         description: |-
                           PlatformCluster specifies whether environments may be placed on the platform's own cluster. Fallback: only while the tenant has no
-                          Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies only to later placements.
+                          Context, or if an environment names it while all the tenant's clusters are draining. Allowed: also whenever an environment names it.
+                          Denied: never. Default Fallback. A change applies only to later placements.
                         enum:
                         - Fallback
                         - Allowed
@@ -1348,6 +1350,11 @@ spec:
                                 path and without scheme, tag, digest or trailing slash,
                                 e.g. ghcr.io/acme
                               rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
+                          public:
+                            description: |-
+                              Public allows built images, which contain source code, to be pushed to repositories below the prefix that can be read without a
+                              credential. Default: false, and a push that uses a credential is refused for such a repository.
+                            type: boolean
                           pullSecretRef:
                             description: |-
                               PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with the credential to pull the
@@ -1519,6 +1526,11 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  backupStorage:
+                    description: BackupStorage is true if the platform has backup
+                      storage, so that the tenant gets the default backups. Written
+                      by admission.
+                    type: boolean
                   classes:
                     description: Classes that the tenant's environments may have.
                       Written by admission.

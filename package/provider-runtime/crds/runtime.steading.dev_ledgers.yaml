@@ -553,6 +553,11 @@ spec:
                         for which a dry run is evaluated. Default: the Placement''s
                         own environment.'
                       type: string
+                    planMove:
+                      description: 'PlanMove evaluates a dry run as a move: the environment
+                        in planFor is deleted, and is created again on the requested
+                        context.'
+                      type: boolean
                     retainedVolumes:
                       description: |-
                         RetainedVolumes lists the sizes in bytes of the volumes that use the environment's storage without being requested. Only a dry run
@@ -628,8 +633,9 @@ spec:
                             a whole.
                           type: string
                         feature:
-                          description: 'Feature is the newest runtime chart feature
-                            that this claim requires. Default: workspace.'
+                          description: Feature is ignored. Releases up to v0.10.0
+                            set it to the newest runtime chart feature that the claim
+                            requires.
                           type: string
                         home:
                           anyOf:

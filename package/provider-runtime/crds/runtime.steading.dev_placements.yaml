@@ -84,6 +84,10 @@ spec:
                     - name
                     - namespace
                     type: object
+                  fromBackup:
+                    description: FromBackup is true if the Environment had spec.from
+                      before it was placed.
+                    type: boolean
                   identity:
                     description: Identity of the environment.
                     properties:
@@ -176,6 +180,11 @@ spec:
                           for which a dry run is evaluated. Default: the Placement''s
                           own environment.'
                         type: string
+                      planMove:
+                        description: 'PlanMove evaluates a dry run as a move: the
+                          environment in planFor is deleted, and is created again
+                          on the requested context.'
+                        type: boolean
                       retainedVolumes:
                         description: |-
                           RetainedVolumes lists the sizes in bytes of the volumes that use the environment's storage without being requested. Only a dry run
@@ -251,8 +260,9 @@ spec:
                               as a whole.
                             type: string
                           feature:
-                            description: 'Feature is the newest runtime chart feature
-                              that this claim requires. Default: workspace.'
+                            description: Feature is ignored. Releases up to v0.10.0
+                              set it to the newest runtime chart feature that the
+                              claim requires.
                             type: string
                           home:
                             anyOf:
@@ -387,6 +397,10 @@ spec:
                     required:
                     - type
                     type: object
+                  startEmpty:
+                    description: StartEmpty is the value that the Environment's annotation
+                      steading.dev/start-empty had before it was placed.
+                    type: string
                 required:
                 - claim
                 - identity
@@ -574,8 +588,8 @@ spec:
                         type: string
                       volumes:
                         description: |-
-                          Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
-                          was recorded before v0.7.0.
+                          Volumes names the PersistentVolumeClaims of the deployment's stack or component that contain data. Absent if there are none, or if
+                          the deployment was recorded before v0.7.0.
                         items:
                           type: string
                         type: array
@@ -1140,6 +1154,24 @@ spec:
                       the environment. Absent if the login service does not serve
                       MCP.
                     type: string
+                  outage:
+                    description: Outage is set while the platform cannot reach the
+                      granted context.
+                    properties:
+                      message:
+                        description: Message gives the cause.
+                        type: string
+                      reason:
+                        description: Reason of the Context's condition Reachable.
+                        type: string
+                      since:
+                        description: Since is when the outage was detected.
+                        format: date-time
+                        type: string
+                    required:
+                    - reason
+                    - since
+                    type: object
                   placedAt:
                     description: PlacedAt is when a context was granted.
                     format: date-time
@@ -1278,13 +1310,22 @@ spec:
                         - Runtime
                         - AllPods
                         type: string
+                      defaultBackupsSkipped:
+                        description: DefaultBackupsSkipped is the reason why the platform's
+                          default backups skip the environment.
+                        enum:
+                        - Preview
+                        - Agent
+                        - StoreUnreachable
+                        type: string
                       expose:
                         description: Expose is the tenant's policy for the URLs of
                           its environments.
                         properties:
                           access:
-                            description: Access applies to environments that do not
-                              set spec.expose.access. Default Public.
+                            description: |-
+                              Access applies to environments that do not set spec.expose.access. Default Team, or Public for an environment on a machine, which
+                              does not support sign-in.
                             enum:
                             - Owners
                             - Team
@@ -1863,6 +1904,11 @@ spec:
                                 path and without scheme, tag, digest or trailing slash,
                                 e.g. ghcr.io/acme
                               rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
+                          public:
+                            description: |-
+                              Public allows built images, which contain source code, to be pushed to repositories below the prefix that can be read without a
+                              credential. Default: false, and a push that uses a credential is refused for such a repository.
+                            type: boolean
                           pullSecretRef:
                             description: |-
                               PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with the credential to pull the

@@ -304,8 +304,9 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       keepVolumes:
-                        description: KeepVolumes retains the component's volume claims
-                          and Secrets when it is uninstalled. A change redeploys nothing.
+                        description: KeepVolumes retains the component's Secrets when
+                          it is uninstalled, even if it has no volume. A change redeploys
+                          nothing.
                         type: boolean
                       name:
                         description: Name of the component.
@@ -418,6 +419,11 @@ spec:
                             path and without scheme, tag, digest or trailing slash,
                             e.g. ghcr.io/acme
                           rule: self.matches('^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?(:[0-9]+)?(/[a-z0-9]+(([.]|_|__|-+)[a-z0-9]+)*)*$')
+                      public:
+                        description: |-
+                          Public allows built images, which contain source code, to be pushed to repositories below the prefix that can be read without a
+                          credential. Default: false, and a push that uses a credential is refused for such a repository.
+                        type: boolean
                       pullSecretRef:
                         description: |-
                           PullSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with the credential to pull the
@@ -928,8 +934,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                               timeoutSeconds:
                                 description: TimeoutSeconds is how long each command
-                                  may take. After a timeout, its container is restarted.
-                                  Default 300.
+                                  may take. After a timeout, it is killed, and the
+                                  hook fails. Default 300.
                                 format: int32
                                 maximum: 21600
                                 minimum: 1
@@ -943,7 +949,7 @@ spec:
                             description: |-
                               Hostname is the container's own hostname. For other containers to reach it by that name, also list the name in aliases. Default: the
                               service's name for a service, or devops for a runtime that sets spec.runtime.image. A runtime with the default image uses its pod's
-                              name, as does any runtime with a runtime chart before 0.5.0.
+                              name.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -960,8 +966,9 @@ spec:
                           init:
                             description: |-
                               Init runs an init process as the container's first process, as docker run --init does. The init process reaps orphaned processes. It
-                              also lets a stop terminate commands that ignore signals when they run as the first process. Set init to false for a command that must
-                              be the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                              also lets a backup freeze the command, and lets a stop terminate commands that ignore signals when they run as the first process. Set
+                              init to false for a command that must be the first process. Default on a cluster: true if the command is known, and is not an init
+                              process itself. Default on a machine: true if command is set, or if the image starts only a shell, an interpreter or sleep.
                             type: boolean
                           localhost:
                             description: 'Localhost names services whose ports are
@@ -985,7 +992,8 @@ spec:
                                 followsImage:
                                   description: |-
                                     FollowsImage copies the files that the image contains at the mount path into the mounted folder, which must be a subPath of a synced
-                                    volume. Copied files that have not been modified are replaced or removed when the image changes them. Default false.
+                                    volume or of the volume steading-mounts. Copied files that have not been modified are replaced or removed when the image changes them.
+                                    Default false.
                                   type: boolean
                                 path:
                                   description: Path in the container.
@@ -1207,9 +1215,9 @@ spec:
                                 minimum: 1
                                 type: integer
                               timeoutSeconds:
-                                description: |-
-                                  TimeoutSeconds is how long one run of the check may take. It has no effect on a machine, or with a runtime chart before 0.7.0.
-                                  Default: 10.
+                                description: 'TimeoutSeconds is how long one run of
+                                  the check may take. It has no effect on a machine.
+                                  Default: 10.'
                                 format: int32
                                 maximum: 600
                                 minimum: 1
@@ -1705,8 +1713,8 @@ spec:
                         type: string
                       volumes:
                         description: |-
-                          Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
-                          was recorded before v0.7.0.
+                          Volumes names the PersistentVolumeClaims of the deployment's stack or component that contain data. Absent if there are none, or if
+                          the deployment was recorded before v0.7.0.
                         items:
                           type: string
                         type: array
@@ -1768,6 +1776,23 @@ spec:
                       LastWorking contains the last parameters with which the workloads ran and became ready, as JSON. A backup saves them if the current
                       parameters were rolled back, or have not run yet.
                     type: string
+                  lostKeys:
+                    description: LostKeys is set after a stop at which a Redis server
+                      could not save its keys. It is removed once the release has
+                      run for a day.
+                    properties:
+                      at:
+                        description: At is when the stop began.
+                        format: date-time
+                        type: string
+                      message:
+                        description: Message names the services, and why they could
+                          not save.
+                        type: string
+                    required:
+                    - at
+                    - message
+                    type: object
                   message:
                     description: Message for the state, from Helm, the pod or its
                       controller.
@@ -1900,8 +1925,8 @@ spec:
                         type: string
                       volumes:
                         description: |-
-                          Volumes names the PersistentVolumeClaims of the deployment's stack that contain data. Absent if there are none, or if the deployment
-                          was recorded before v0.7.0.
+                          Volumes names the PersistentVolumeClaims of the deployment's stack or component that contain data. Absent if there are none, or if
+                          the deployment was recorded before v0.7.0.
                         items:
                           type: string
                         type: array
@@ -1915,6 +1940,11 @@ spec:
                   reason:
                     description: 'Reason for a state other than Deployed: one of the
                       reasons of the Deployed condition.'
+                    type: string
+                  recordKey:
+                    description: |-
+                      RecordKey identifies the key with which Helm's records of the release are signed. If it is absent or names another key, the existing
+                      records are checked and signed once.
                     type: string
                   repositories:
                     description: |-
@@ -2020,6 +2050,23 @@ spec:
                     - id
                     - stores
                     type: object
+                  upgradeBackup:
+                    description: UpgradeBackup is the backup that precedes a change
+                      of a database's image. It is removed once the release runs again.
+                    properties:
+                      export:
+                        description: Export is the name of the TenantExport. It is
+                          recorded before the TenantExport is created.
+                        type: string
+                      request:
+                        description: Request is the digest of the request that needed
+                          the backup. A failed backup is retried immediately for another
+                          request.
+                        type: string
+                    required:
+                    - export
+                    - request
+                    type: object
                   volumes:
                     description: |-
                       Volumes records the volumes that contain the Release's data. While any of them is lost or being deleted, the only change that the
@@ -2039,6 +2086,27 @@ spec:
                               - Gone
                               - Replaced
                               type: string
+                            fault:
+                              description: Fault is the last measured problem of the
+                                volume's file system. It changes only when a threshold
+                                is crossed.
+                              properties:
+                                capacity:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Capacity of the volume when the fault
+                                    was measured. It can exceed the requested size.
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
+                                reason:
+                                  description: Reason is one of the reasons of the
+                                    condition VolumesHealthy.
+                                  type: string
+                              required:
+                              - capacity
+                              - reason
+                              type: object
                             name:
                               description: Name of the volume claim.
                               type: string
@@ -2153,6 +2221,11 @@ spec:
                             description: Reason is a machine-readable, one-word cause.
                             type: string
                         type: object
+                      saveFailure:
+                        description: 'SaveFailure explains why an unused environment
+                          is not reported as idle: a Redis server cannot save its
+                          keys.'
+                        type: string
                       services:
                         description: Services is the observed state of the services.
                           It omits their granted CPU and memory.

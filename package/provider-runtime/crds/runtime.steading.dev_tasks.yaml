@@ -278,8 +278,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. After a timeout, its container is restarted. Default
-                            300.
+                            take. After a timeout, it is killed, and the hook fails.
+                            Default 300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -369,6 +369,19 @@ spec:
                         description: Limit is the maximum duration of the hold. After
                           that, the Task is terminated even if a step is running.
                         type: string
+                      scope:
+                        description: 'Scope limits the workloads that may be scaled
+                          to zero. Default: all workloads.'
+                        properties:
+                          stoppable:
+                            description: Stoppable lists the workloads, as kind/name,
+                              that may be scaled to zero. The other workloads are
+                              at most frozen.
+                            items:
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
                       spare:
                         description: |-
                           Spare names the services that are never scaled to zero, because they may lose the data in their memory. They keep running if they are
@@ -539,6 +552,47 @@ spec:
                     description: RestoredFrom names a backup bundle to record on the
                       home's PersistentVolumeClaim, as the source of its data.
                     type: string
+                  retained:
+                    description: Retained lists the retained volumes to create, so
+                      that a recreated environment gets their data too.
+                    items:
+                      description: A RetainedVolume describes a PersistentVolumeClaim
+                        that no chart may declare any longer, so that a restore can
+                        create it again.
+                      properties:
+                        accessModes:
+                          description: AccessModes of the PersistentVolumeClaim.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        component:
+                          description: Component that the volume belonged to. Absent
+                            for an entry of spec.volumes.
+                          type: string
+                        name:
+                          description: Name of the PersistentVolumeClaim.
+                          type: string
+                        size:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          description: Size that the PersistentVolumeClaim requests.
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        unused:
+                          description: Unused is true if the component is still installed.
+                          type: boolean
+                        volume:
+                          description: Volume is the name that the entry of spec.volumes
+                            had. Absent for a component's volume.
+                          type: string
+                      required:
+                      - name
+                      - size
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   step:
                     description: Step to run. It starts once the hold (the pause of
                       the environment) is in effect.
@@ -712,6 +766,11 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
+                  closed:
+                    description: Closed is true once a restore with an afterRestore
+                      hook has confirmed that no route leads to the environment's
+                      pods.
+                    type: boolean
                   ended:
                     description: Ended explains why the Task was aborted. It then
                       runs nothing more.
@@ -743,8 +802,8 @@ spec:
                           they are thawed.
                         type: string
                       refused:
-                        description: Refused explains why the pod's workload is scaled
-                          to zero instead of frozen.
+                        description: Refused explains why the pod is not frozen. Its
+                          workload is scaled to zero instead, unless it is spared.
                         type: string
                       renewedAt:
                         description: RenewedAt is when the timer that thaws the frozen
@@ -759,6 +818,11 @@ spec:
                         description: Service is the name of the service. Absent for
                           the runtime.
                         type: string
+                      spared:
+                        description: Spared is true if the hold does not scale the
+                          workload to zero, so that its processes keep running if
+                          they cannot be frozen.
+                        type: boolean
                     type: object
                   hooks:
                     description: Hooks that were due so far.
@@ -794,7 +858,7 @@ spec:
                           type: string
                         state:
                           description: |-
-                            State is Waiting (for a pod or a retry), Running, Stopping (the pod of a command that may still be running is being removed),
+                            State is Waiting (for a pod or a retry), Running, Stopping (a command that may still be running is being killed),
                             Succeeded or Failed.
                           enum:
                           - Waiting
@@ -866,6 +930,9 @@ spec:
                             service:
                               description: Service is the name of the service.
                               type: string
+                            workload:
+                              description: Workload of the service, as kind/name.
+                              type: string
                           required:
                           - path
                           - service
@@ -879,9 +946,9 @@ spec:
                             a restore leaves out.
                           properties:
                             dataMissing:
-                              description: DataMissing is true if the reason is ServerBroken,
-                                and the backup does not contain the server's volumes
-                                in place of its dump.
+                              description: |-
+                                DataMissing is true if the backup has no data of the omitted store. For the reason ServerBroken, it is false if the backup contains
+                                the server's volumes in place of its dump.
                               type: boolean
                             message:
                               description: Message is a human-readable explanation.
@@ -892,6 +959,10 @@ spec:
                             reason:
                               description: Reason is a machine-readable, one-word
                                 cause.
+                              type: string
+                            receiver:
+                              description: Receiver is the service or component that
+                                should have received the data from a restore.
                               type: string
                           required:
                           - message
@@ -929,6 +1000,11 @@ spec:
                           description: A FoundStore is a volume, or a store that a
                             component declares.
                           properties:
+                            boundToNamespace:
+                              description: |-
+                                BoundToNamespace is true for the volume of a server that finds its data only under its fully qualified hostname, which contains the
+                                namespace.
+                              type: boolean
                             broken:
                               description: Broken explains why the store's server
                                 is not running although it should be.
@@ -1064,9 +1140,52 @@ spec:
                                 type: string
                               type: array
                               x-kubernetes-list-type: atomic
+                            retained:
+                              description: Retained describes the PersistentVolumeClaim,
+                                if it is labeled for retention and no workload mounts
+                                it.
+                              properties:
+                                accessModes:
+                                  description: AccessModes of the PersistentVolumeClaim.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                component:
+                                  description: Component that the volume belonged
+                                    to. Absent for an entry of spec.volumes.
+                                  type: string
+                                name:
+                                  description: Name of the PersistentVolumeClaim.
+                                  type: string
+                                size:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Size that the PersistentVolumeClaim
+                                    requests.
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
+                                unused:
+                                  description: Unused is true if the component is
+                                    still installed.
+                                  type: boolean
+                                volume:
+                                  description: Volume is the name that the entry of
+                                    spec.volumes had. Absent for a component's volume.
+                                  type: string
+                              required:
+                              - name
+                              - size
+                              type: object
                             shared:
                               description: Shared is true for a volume that a second
                                 pod can read while its workload runs.
+                              type: boolean
+                            singlePod:
+                              description: SinglePod is true for a volume with the
+                                access mode ReadWriteOncePod, which a second pod cannot
+                                mount.
                               type: boolean
                             users:
                               description: Users are the workloads that mount the
@@ -1162,6 +1281,41 @@ spec:
                       url:
                         description: URL of the first exposed service.
                         type: string
+                      workloads:
+                        description: Workloads are the environment's Deployments and
+                          StatefulSets.
+                        items:
+                          description: A FoundWorkload is a Deployment or a StatefulSet
+                            of the environment.
+                          properties:
+                            component:
+                              description: Component that contains the workload, or
+                                devops for the runtime and the services.
+                              type: string
+                            needs:
+                              description: Needs lists the workloads, as kind/name,
+                                that the workload depends on.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            ref:
+                              description: Ref identifies the workload as kind/name.
+                              type: string
+                            role:
+                              description: Role is absent for a workload that is not
+                                known to be a data store.
+                              enum:
+                              - Server
+                              - InMemory
+                              - Restartable
+                              type: string
+                          required:
+                          - component
+                          - ref
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   overwrites:
                     description: Overwrites is the value of spec.forProvider.overwrites
@@ -1288,8 +1442,8 @@ spec:
                             they are thawed.
                           type: string
                         refused:
-                          description: Refused explains why the pod's workload is
-                            scaled to zero instead of frozen.
+                          description: Refused explains why the pod is not frozen.
+                            Its workload is scaled to zero instead, unless it is spared.
                           type: string
                         renewedAt:
                           description: RenewedAt is when the timer that thaws the
@@ -1304,6 +1458,11 @@ spec:
                           description: Service is the name of the service. Absent
                             for the runtime.
                           type: string
+                        spared:
+                          description: Spared is true if the hold does not scale the
+                            workload to zero, so that its processes keep running if
+                            they cannot be frozen.
+                          type: boolean
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

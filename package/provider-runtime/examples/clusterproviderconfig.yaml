@@ -8,7 +8,7 @@ spec:
   # The chart that deploys environments, and the default image for tenants that do not have their own.
   runtimeChart:
     repository: ghcr.io/steading-dev/charts/runtime
-    version: 0.10.0
+    version: 0.11.0
   canonicalImage: ghcr.io/steading-dev/devops
   # The allowed sources of the images in claims.
   allowedImages: [docker.io/library]

@@ -30,7 +30,7 @@ type Space struct {
 	Folders map[string]int64 `json:"folders"`
 }
 
-// Space returns the space of the built-in object store. Other S3 servers, and the store of v0.8.0, return fs.ErrNotExist.
+// Space returns the space of the built-in object store. Other S3 servers return fs.ErrNotExist.
 func (b *Bucket) Space(ctx context.Context) (*Space, error) {
 	body, err := b.Get(ctx, spaceKey)
 	if err != nil {
@@ -41,21 +41,7 @@ func (b *Bucket) Space(ctx context.Context) (*Space, error) {
 	if err := json.NewDecoder(body).Decode(s); err != nil {
 		return nil, fmt.Errorf("cannot read %s in bucket %s: %w", spaceKey, b.name, err)
 	}
-	s.describeLimit()
 	return s, nil
-}
-
-// describeLimit sets Limit and Remedy for the store of v0.9.0, which reports neither.
-func (s *Space) describeLimit() {
-	switch {
-	case s.Limit != "":
-	case s.LimitedBySize:
-		s.Limit = "the store is limited by its size"
-		s.Remedy = "raise the chart's value objectStore.size if the StorageClass can expand volumes, and otherwise set objectStore.enforceSize to false"
-	default:
-		s.Limit = "the store keeps a share of its disk free"
-		s.Remedy = "free up space on that disk or enlarge it. The chart's value objectStore.minFreePercent sets the share, but by default a kubelet evicts pods below 15%"
-	}
 }
 
 // DeletionHelps reports whether the store would accept more if its bundles were deleted.

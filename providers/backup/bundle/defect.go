@@ -21,7 +21,7 @@ func (m Manifest) Defect() (worst *Defect) {
 	for _, o := range m.NotIncluded {
 		broken := o.Reason == string(steading.ReasonServerBroken)
 		switch {
-		case o.OfMissingVolume(), broken && o.DataMissing:
+		case o.OfMissingVolume(), o.DataMissing:
 			return &Defect{Omission: o, Partial: true}
 		case o.Reason == string(steading.ReasonRestoreUnfinished):
 			worst = &Defect{Omission: o, Partial: true}
@@ -36,6 +36,9 @@ func (m Manifest) Defect() (worst *Defect) {
 func (o Omission) OfMissingVolume() bool {
 	return o.Reason == string(steading.ReasonVolumeLost) || o.Reason == string(steading.ReasonVolumeDeleting)
 }
+
+// MoveAnnotation marks the manifest of a move's backup. It lists the volumes that no workload mounted, as JSON.
+const MoveAnnotation = "move"
 
 // IsSafetyCopy reports whether a restore created the bundle before it replaced the data.
 func (m Manifest) IsSafetyCopy() bool { return m.Annotations[SafetyAnnotation] != "" }

@@ -65,6 +65,8 @@ type Manifest struct {
 	Claim json.RawMessage `json:"claim,omitempty"`
 	// TenantSpec is the Tenant's spec at the time of the backup. Bundles before v0.5.0 have none.
 	TenantSpec json.RawMessage `json:"tenantSpec,omitempty"`
+	// Access is the effective value of the claim's spec.expose.access at the time of the backup. Bundles before v0.11.0 have none.
+	Access string `json:"access,omitempty"`
 	// Programs lists the charts and images that wrote the data. Bundles before v0.4.0 have neither Programs nor URL.
 	Programs []Program `json:"programs,omitempty"`
 	// URL is the environment's first URL.
@@ -72,6 +74,8 @@ type Manifest struct {
 	// ExternalBuckets lists the buckets that the environment declared, as HOST/BUCKET/PREFIX/, whether or not the bundle contains their
 	// objects.
 	ExternalBuckets []string `json:"externalBuckets,omitempty"`
+	// Objects lists the tenant's Secrets and ConfigMaps in the bundle. Bundles before v0.11.0 have no such list.
+	Objects []Object `json:"objects,omitempty"`
 
 	Artifacts   []Artifact        `json:"artifacts"`
 	NotIncluded []Omission        `json:"notIncluded,omitempty"`
@@ -102,6 +106,8 @@ type Artifact struct {
 	Image        string `json:"image,omitempty"`
 	// Capacity is the size that the store's volumes had, in bytes.
 	Capacity int64 `json:"capacity,omitempty"`
+	// Retained is true for a volume that the environment no longer used. An environment that does not have it is missing no data.
+	Retained bool `json:"retained,omitempty"`
 	// Size is the size of the age file in bytes. DataSize is the size of the data before compression.
 	Size     int64 `json:"size"`
 	DataSize int64 `json:"dataSize"`
@@ -124,6 +130,10 @@ type Artifact struct {
 	Amended bool `json:"amended,omitempty"`
 	// WholeDataSize is about the DataSize that a single full copy of the volume would have.
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
+	// DiskBytes is the space that a volume's files need without their holes, or the size of a server's databases. Inodes is the number of a
+	// volume's files and directories. Bundles before v0.11.0 have neither.
+	DiskBytes int64 `json:"diskBytes,omitempty"`
+	Inodes    int64 `json:"inodes,omitempty"`
 }
 
 // An Omission is a part of the environment that is not included in the bundle.
@@ -133,6 +143,8 @@ type Omission struct {
 	Message string `json:"message,omitempty"`
 	// DataMissing is true for the dump of a broken server if the bundle does not contain the server's volumes instead.
 	DataMissing bool `json:"dataMissing,omitempty"`
+	// Receiver is set only by restores. It keeps this type convertible to the API's.
+	Receiver string `json:"-"`
 }
 
 // Size returns the stored size of the bundle's own files in bytes.

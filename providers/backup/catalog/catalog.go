@@ -18,13 +18,13 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
@@ -55,7 +55,7 @@ type Catalog struct {
 	Bucket  *bucket.Bucket
 	Buckets bucket.Set
 	Keys    *bundle.Keys
-	// Tenant identifies the catalog's tenant. Settings is the Tenant's spec.backup, or zero if that is not set.
+	// Tenant identifies the catalog's tenant. Settings is the Tenant's spec.backup, without the platform's defaults.
 	Tenant   runtimev1.Identity
 	Settings steading.TenantBackup
 	// TenantSpec goes into new bundles, so that the Tenant can be created again.
@@ -131,7 +131,7 @@ func (cs *Catalogs) open(ctx context.Context, v view) (*Catalog, error) {
 		return nil, errors.Wrapf(err, "cannot read a backup Secret in namespace %s (ask an operator)", names.SystemNamespace)
 	}
 	c := &Catalog{
-		Config: config.Spec, Tenant: home.Spec.ForProvider.Identity, Settings: ptr.Deref(claim.Spec.Backup, steading.TenantBackup{}),
+		Config: config.Spec, Tenant: home.Spec.ForProvider.Identity, Settings: backupdefaults.Explicit(claim.Spec.Backup),
 		client: cs.Client, catalogs: cs, claimUID: claim.UID, adopted: claim.Annotations[names.AnnotationAdoptFrom], earlier: destinations[1:],
 	}
 	c.Config.Destination = destinations[0]
@@ -228,7 +228,7 @@ func (c *Catalog) Check(ctx context.Context) error {
 
 // CheckPublic returns an error if the bucket that receives new bundles is reachable only in the platform's cluster.
 func (c *Catalog) CheckPublic() error {
-	if c.Host() == names.ObjectStoreHost && c.Config.Destination.PublicEndpoint == "" {
+	if backupdefaults.IsClusterLocal(c.Config.Destination) {
 		return errors.New("the platform's object store has no URL outside its cluster: ask an operator to run kubectl steading install with --zone or --bucket")
 	}
 	return nil

@@ -11,7 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/internal/manifests"
 )
 
 // minSecretSweep and maxSecretSweep bound the time between two sweeps of a tenant's compose Secrets. A sweep is less frequent than a
@@ -30,11 +32,15 @@ func (s *syncer) sweepComposeSecrets(ctx context.Context, c *Catalog, t *tenantS
 	if err != nil {
 		return interval, err
 	}
+	covered, err := s.secretsWithAnEnd(ctx, c)
+	if err != nil {
+		return interval, err
+	}
 	err = s.withSecrets(ctx, c.Tenant, "compose.secrets", func() error {
 		secrets := &corev1.SecretList{}
 		err := s.rights.Uncached.List(ctx, secrets, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)), client.HasLabels{names.LabelComposeOf})
 		for i := range secrets.Items {
-			if secret := &secrets.Items[i]; err == nil && isComposeSecret(secret) && !needs.include(secret) {
+			if secret := &secrets.Items[i]; err == nil && isComposeSecret(secret) && covered(secret) && !needs.include(secret) {
 				err = s.deleteComposeSecret(ctx, c, t, secret, period)
 			}
 		}
@@ -46,10 +52,21 @@ func (s *syncer) sweepComposeSecrets(ctx context.Context, c *Catalog, t *tenantS
 	return interval, errors.Wrap(err, "cannot delete the Secrets of deleted environments")
 }
 
+// secretsWithAnEnd returns a function that reports whether spec.backup.keepObsolete applies to a Secret. The field's default applies only
+// to the Secrets that were created while the default was in effect.
+func (s *syncer) secretsWithAnEnd(ctx context.Context, c *Catalog) (func(*corev1.Secret) bool, error) {
+	schedule := &v1alpha1.BackupSchedule{}
+	err := s.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(c.Tenant.Tenant)}, schedule)
+	since := schedule.Status.AtProvider.DefaultsSince
+	return func(secret *corev1.Secret) bool {
+		return c.Settings.KeepObsolete != "" || since != nil && !secret.CreationTimestamp.Before(since)
+	}, errors.Wrap(client.IgnoreNotFound(err), "cannot read the BackupSchedule")
+}
+
 // isComposeSecret reports whether up has written a Secret. The names of members' Secrets have a prefix.
 func isComposeSecret(secret *corev1.Secret) bool {
 	environment := secret.Labels[names.LabelComposeOf]
-	return !isDeclared(secret) &&
+	return !manifests.IsApplied(secret) &&
 		(strings.HasSuffix(secret.Name, names.ComposeSecret(environment)) || strings.HasSuffix(secret.Name, names.ComposeRuntimeSecret(environment)))
 }
 
@@ -87,8 +104,8 @@ func (t *tenantState) secretNeeds() (secretNeeds, error) {
 			needs.secrets[name] = true
 		}
 	}
-	for _, c := range t.Claims {
-		if !Exists(&c) && c.Status.Power == "" && !isDeclared(&c) { // An environment that has been removed never runs again.
+	for _, c := range t.Claims() {
+		if !Exists(&c) && c.Status.Power == "" && !manifests.IsApplied(&c) { // An environment that has been removed never runs again.
 			continue
 		}
 		spec, err := json.Marshal(c.Spec)

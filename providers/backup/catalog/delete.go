@@ -18,22 +18,22 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// RetentionState returns the facts from the API server on which the deletion of the tenant's backups depends. Its claims and Releases are
+// RetentionState returns the facts from the API server on which the deletion of a tenant's backups depends. Its claims and Releases are
 // the cache's own objects, and must not be modified.
-func (c *Catalog) RetentionState(ctx context.Context, exports []v1alpha1.TenantExport, now time.Time) (*retention.State, error) {
+func RetentionState(ctx context.Context, r client.Reader, tenant retention.Tenant, exports []v1alpha1.TenantExport, now time.Time) (*retention.State, error) {
 	claims, releases := &steading.EnvironmentList{}, &runtimev1.ReleaseList{}
 	restores, origins := &v1alpha1.TenantRestoreList{}, &v1alpha1.OriginList{}
-	tenant, shared := c.Tenant.Tenant, client.UnsafeDisableDeepCopy
+	shared := client.UnsafeDisableDeepCopy
 	err := cmp.Or(
-		c.client.List(ctx, claims, client.InNamespace(names.TenantNamespace(tenant)), shared),
-		c.client.List(ctx, releases, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}, shared),
-		c.client.List(ctx, restores, shared),
-		c.client.List(ctx, origins, shared),
+		r.List(ctx, claims, client.InNamespace(names.TenantNamespace(tenant.Name)), shared),
+		r.List(ctx, releases, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant.Name}, shared),
+		r.List(ctx, restores, shared),
+		r.List(ctx, origins, shared),
 	)
-	return &retention.State{
-		Now: now, TenantUID: c.Tenant.UID, Backups: retention.BackupsOf(exports), Claims: claims.Items, Releases: releases.Items,
-		Readers: retention.ReadersOf(restores.Items, origins.Items),
-	}, errors.Wrap(err, "cannot read the objects that need backups")
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot read the objects that need backups")
+	}
+	return retention.ForController(now, tenant, exports, retention.DependentsOf(claims.Items, releases.Items, restores.Items, origins.Items)), nil
 }
 
 // Delete deletes those candidates that [retention.State.Decide] permits, with their TenantExports. It is provider-backup's only way to

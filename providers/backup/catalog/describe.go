@@ -11,6 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
@@ -54,6 +55,11 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	e.SafetyOf = m.Annotations[bundle.SafetyAnnotation]
 	e.Obsolescence = obsolescenceOf(m)
 	e.Lineage = lineageOf(m)
+	e.InheritedUntil = inheritedUntilOf(m)
+	e.Objects = nil
+	for _, o := range m.Objects {
+		e.Objects = append(e.Objects, v1alpha1.SavedObject(o))
+	}
 	if m.Private {
 		e.Encryption = &v1alpha1.Encryption{Recipients: m.Recipients, LockedIdentity: m.LockedIdentity}
 	}
@@ -61,7 +67,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 		if a.Kind != SecretsKind {
 			e.Stores = append(e.Stores, v1alpha1.StoreProgress{
 				StoreReference: StoreOf(a), State: v1alpha1.StoreCopied, DataSize: a.DataSize, Size: a.Size, SHA256: a.SHA256,
-				Base: a.Layers()[0].Bundle, WholeDataSize: a.WholeDataSize, PatchedSHA256: a.PatchedSHA256,
+				Base: a.Layers()[0].Bundle, WholeDataSize: a.WholeDataSize, PatchedSHA256: a.PatchedSHA256, DiskBytes: a.DiskBytes, Inodes: a.Inodes,
 			})
 		}
 	}
@@ -104,4 +110,4 @@ func claimFrom(claim []byte, export string) ([]byte, error) {
 }
 
 // Size formats a number of bytes for messages.
-func Size(n int64) string { return bundle.FormatSize(n) }
+func Size(n int64) string { return bytesize.Format(n) }

@@ -14,12 +14,10 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
-
-// reasonOverdue is the reason of the Tenant's event that announces a notice.
-const reasonOverdue event.Reason = "BackupsOverdue"
 
 // hasEnd reports whether an export has finished, and one of its bundles has a date.
 func hasEnd(export *v1alpha1.TenantExport) bool {
@@ -46,7 +44,7 @@ func (s *syncer) expire(ctx context.Context, c *Catalog, files *listing) (time.D
 		again = min(again, next.Sub(t.Now))
 	}
 	err = errors.Join(c.Delete(ctx, t.State, retention.Expiry, t.entriesOf(hasEnd)), c.deleteAbandoned(ctx, t.State, files))
-	period := c.Settings.KeepObsolete.Duration()
+	period := c.keepObsolete().Duration()
 	if period == 0 {
 		return again, err
 	}
@@ -60,7 +58,7 @@ func (t *tenantState) entriesOf(matches func(*v1alpha1.TenantExport) bool) []ret
 	return slices.DeleteFunc(slices.Clone(t.Backups), func(b retention.Backup) bool { return !matches(b.Export) })
 }
 
-// updateDates updates the periods and notices of a tenant's backups, both in t and in the API server.
+// updateDates updates the periods, holds and notices of a tenant's backups, both in t and in the API server.
 func (s *syncer) updateDates(ctx context.Context, c *Catalog, t *tenantState, files *listing) error {
 	before := make([]*v1alpha1.TenantExportStatus, len(t.exports))
 	for i := range t.exports {
@@ -74,13 +72,19 @@ func (s *syncer) updateDates(ctx context.Context, c *Catalog, t *tenantState, fi
 			return err
 		}
 	}
-	overdue := slices.DeleteFunc(slices.Clone(t.Backups), func(b retention.Backup) bool { return !t.NeedsNotice(b) })
-	for _, b := range overdue {
-		retention.GiveNotice(b.EnvironmentExport, t.Now)
-	}
+	t.HoldMoves()
+	t.RecordLosses(c.Settings.KeepDeleted.Duration())
+	overdue := t.GiveOverdueNotices()
 	for i := range t.exports {
 		if equality.Semantic.DeepEqual(before[i], &t.exports[i].Status) {
 			continue
+		}
+		for j, was := range before[i].Environments {
+			e := &t.exports[i].Status.Environments[j]
+			unsaved := was.MissingSince != nil || !equality.Semantic.DeepEqual(was.Hold, e.Hold) // A missing bundle gets no files.
+			if e.Hold.Until != nil && t.Stored[e.Bundle] && unsaved {
+				s.saveHold(ctx, c, e)
+			}
 		}
 		// Write a copy, because the response would replace the entries to which t.Backups points.
 		if err := s.Client.Status().Update(ctx, t.exports[i].DeepCopy()); client.IgnoreNotFound(err) != nil {
@@ -96,7 +100,7 @@ func (s *syncer) announce(ctx context.Context, c *Catalog, overdue []retention.B
 		return
 	}
 	tenant := framework.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: c.Tenant.Tenant})
-	s.o.Claims.Event(ctx, tenant, event.Warning(reasonOverdue, fmt.Errorf(
+	s.o.Claims.Event(ctx, tenant, event.Warning(event.Reason(steading.ReasonBackupsOverdue), fmt.Errorf(
 		"backups that are past their date now expire at %s (%d in total); to list them, run kubectl steading backups -n %s",
 		overdue[0].End().UTC().Format(time.RFC3339), len(overdue), overdue[0].Export.Namespace)))
 }

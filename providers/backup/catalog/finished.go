@@ -3,19 +3,17 @@ package catalog
 import (
 	"cmp"
 	"context"
-	"maps"
-	"regexp"
 	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/internal/clockskew"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/manifests"
 )
 
 // deleteFinished deletes the TenantRestores and the failed TenantExports that finished a period ago. None of them has a bundle. It returns
@@ -27,7 +25,8 @@ func (s *syncer) deleteFinished(ctx context.Context, c *Catalog, t *tenantState,
 		if left > 0 {
 			again = min(again, left)
 		}
-		return left <= 0 && !isDeclared(obj)
+		// An applied object would be created again, and a TenantRestore would then replace the environment's data a second time.
+		return left <= 0 && !manifests.IsApplied(obj)
 	}
 	for _, r := range t.restores {
 		unresolved := t.isPartiallyRestored(r.Spec.Environment) ||
@@ -64,15 +63,4 @@ func (t *tenantState) isLastScheduled(export *v1alpha1.TenantExport) bool {
 		return other.Spec.Trigger == v1alpha1.TriggerSchedule && slices.Equal(other.Spec.Environments, export.Spec.Environments) &&
 			export.CreationTimestamp.Before(&other.CreationTimestamp) && !clockskew.InFuture(other.CreationTimestamp.Time, t.Now)
 	})
-}
-
-// toolMark matches the labels and annotations that Argo CD, Flux, Helm and kubectl apply add to an object.
-var toolMark = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh)/`)
-
-// isDeclared reports whether an object was applied from a manifest, or has an owner. Such an object would be created again after its
-// deletion, and a TenantRestore would then replace the environment's data a second time.
-func isDeclared(obj client.Object) bool {
-	keys := slices.AppendSeq(slices.Collect(maps.Keys(obj.GetLabels())), maps.Keys(obj.GetAnnotations()))
-	return len(obj.GetOwnerReferences()) > 0 || slices.ContainsFunc(keys, toolMark.MatchString) ||
-		slices.ContainsFunc(obj.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool { return f.Operation == metav1.ManagedFieldsOperationApply })
 }

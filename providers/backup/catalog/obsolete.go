@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
@@ -24,7 +25,12 @@ const (
 	compositeAnnotation = "composite"
 	// keepObsoleteAnnotation holds the Tenant's spec.backup.keepObsolete at the time of the backup.
 	keepObsoleteAnnotation = "keepObsolete"
+	// defaultsAnnotation is "true" if the platform's backup defaults may delete the backup. Releases before v0.11.0 do not write it.
+	defaultsAnnotation = "defaults"
 )
+
+// keepObsolete returns the effective value of the Tenant's spec.backup.keepObsolete, or "" if obsolete backups have no end.
+func (c *Catalog) keepObsolete() steading.Period { return backupdefaults.KeepObsolete(&c.Settings) }
 
 // MarkUnrequested records in the manifest of a scheduled backup or a safety copy what [v1alpha1.Obsolescence] is derived from. It does not
 // change the manifest of any other backup.
@@ -36,7 +42,8 @@ func (c *Catalog) MarkUnrequested(m *bundle.Manifest, composite types.UID) {
 		m.Annotations = map[string]string{}
 	}
 	m.Annotations[compositeAnnotation] = string(composite)
-	if period := c.Settings.KeepObsolete; period != "" {
+	m.Annotations[defaultsAnnotation] = "true"
+	if period := c.keepObsolete(); period != "" {
 		m.Annotations[keepObsoleteAnnotation] = string(period)
 	}
 }
@@ -47,7 +54,10 @@ func obsolescenceOf(m bundle.Manifest) *v1alpha1.Obsolescence {
 	if composite == "" {
 		return nil
 	}
-	return &v1alpha1.Obsolescence{TenantUID: types.UID(m.TenantUID), CompositeUID: types.UID(composite), MinPeriod: period, Period: period}
+	return &v1alpha1.Obsolescence{
+		TenantUID: types.UID(m.TenantUID), CompositeUID: types.UID(composite), MinPeriod: period, Period: period,
+		DefaultsApply: m.Annotations[defaultsAnnotation] == "true",
+	}
 }
 
 // updatePeriod starts, extends or cancels the period of a backup.
@@ -83,10 +93,13 @@ func (s *syncer) updatePeriod(ctx context.Context, c *Catalog, t *tenantState, e
 // The backups of another Tenant get no period, even if this Tenant has adopted them. A recovered platform cannot be distinguished from a
 // second platform, whose environments say nothing about the purpose of the first platform's backups.
 func (c *Catalog) extendPeriod(o *v1alpha1.Obsolescence) {
-	current, shown := c.Settings.KeepObsolete, o.Period
+	current, shown := c.keepObsolete(), o.Period
 	o.Period = ""
 	if o.MinPeriod == "" || o.TenantUID != c.Tenant.UID {
 		return
+	}
+	if c.Settings.KeepObsolete == "" && !o.DefaultsApply { // A new default gives no end to a backup that had none.
+		current = ""
 	}
 	for _, period := range []steading.Period{shown, current} {
 		if period.Duration() > o.MinPeriod.Duration() {
@@ -99,11 +112,11 @@ func (c *Catalog) extendPeriod(o *v1alpha1.Obsolescence) {
 }
 
 // followEnvironment reports whether the deletion or expiry of a scheduled backup's environment is recorded. If the environment has been
-// recreated from its backups, followEnvironment assigns the backup to the new environment instead.
+// recreated from this backup or a later one, followEnvironment assigns the backup to the new environment instead.
 func (s *syncer) followEnvironment(ctx context.Context, t *tenantState, e *v1alpha1.EnvironmentExport) (deleted bool, err error) {
 	o := e.Obsolescence
 	for range maxLineage {
-		next := t.successors[o.CompositeUID]
+		next := t.successorOf(e)
 		if next == "" || t.isDeployed(o.CompositeUID) {
 			break
 		}

@@ -24,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/move"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -39,12 +40,15 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o framework.Options) error {
 	byName := func(_ context.Context, obj client.Object) []reconcile.Request {
 		return framework.Requests(obj.GetName())
 	}
-	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: cs.Reconciler(mgr.GetAPIReader(), o), Watches: []source.Source{
+	s := cs.newSyncer(mgr.GetAPIReader(), o)
+	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: s, Watches: []source.Source{
 		framework.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, everyHome, predicate.GenerationChangedPredicate{}),
 		framework.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
 		framework.Watch(mgr, &steading.Tenant{}, byName, predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, predicate.GenerationChangedPredicate{})),
-		framework.Watch(mgr, &steading.Environment{}, ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *steading.Environment) bool {
-			return now.Status.Phase == steading.EnvironmentExpired
+		framework.Watch(mgr, &steading.Environment{}, ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *steading.Environment) bool {
+			return now.Status.Phase == steading.EnvironmentExpired || mayEndMove(before, now) ||
+				before.Status.GetCondition(steading.ConditionDataKept).Reason == steading.ReasonVolumeLost &&
+					now.Status.GetCondition(steading.ConditionDataKept).Reason != steading.ReasonVolumeLost
 		}))),
 		framework.Watch(mgr, &runtimev1.Release{}, framework.ToTenant, framework.Changed(func(before, now *runtimev1.Release) bool {
 			return (before.Status.AtProvider.UnfinishedRestore == nil) != (now.Status.AtProvider.UnfinishedRestore == nil)
@@ -52,7 +56,11 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o framework.Options) error {
 		framework.Watch(mgr, &v1alpha1.TenantExport{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantExport) bool {
 			adopted := now.Spec.Trigger == v1alpha1.TriggerFound && !isUnrequested(before) && isUnrequested(now)
 			failed := before.Status.Phase != v1alpha1.Failed && now.Status.Phase == v1alpha1.Failed
-			return adopted || failed || !hasEnd(before) && hasEnd(now)
+			accepted := before.Annotations[names.AnnotationSizeAccepted] != now.Annotations[names.AnnotationSizeAccepted]
+			return adopted || failed || accepted || !hasEnd(before) && hasEnd(now)
+		})),
+		framework.Watch(mgr, &v1alpha1.TenantExport{}, s.toTenantWithNewLosses, framework.Changed(func(before, now *v1alpha1.TenantExport) bool {
+			return now.Status.Phase.Final() && !before.Status.Phase.Final()
 		})),
 		framework.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantRestore) bool {
 			return now.Status.Phase.Final() && !before.Status.Phase.Final()
@@ -65,6 +73,18 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o framework.Options) error {
 	}}.Setup(mgr, o)
 }
 
+// mayEndMove reports whether a change of a claim may finish or cancel a move.
+func mayEndMove(before, now *steading.Environment) bool {
+	if move.RecordOf(before) != nil && before.Generation != now.Generation {
+		return true
+	}
+	runs := func(e *steading.Environment) bool {
+		return move.HasAllData(e) && e.Status.Phase == steading.EnvironmentRunning && e.Status.Power == steading.PowerRunning
+	}
+	from := now.Spec.From
+	return from != nil && move.IsTarget(now, from.Export) && runs(now) && !runs(before)
+}
+
 // ToTenant maps an object in a tenant's namespace to a request with the tenant's name.
 func ToTenant(_ context.Context, obj client.Object) []reconcile.Request {
 	tenant, _ := names.TenantOf(obj.GetNamespace())
@@ -73,6 +93,10 @@ func ToTenant(_ context.Context, obj client.Object) []reconcile.Request {
 
 // Reconciler returns the reconciler of the controller. Its requests name tenants.
 func (cs *Catalogs) Reconciler(uncached client.Reader, o framework.Options) reconcile.Reconciler {
+	return cs.newSyncer(uncached, o)
+}
+
+func (cs *Catalogs) newSyncer(uncached client.Reader, o framework.Options) *syncer {
 	cs.rights = tenantrefs.Permissions{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
 	return &syncer{Catalogs: cs, o: o}
 }
@@ -138,7 +162,8 @@ func (s *syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 		return nil
 	}
 	verified, reading := c.readBack(ctx, id)
-	if err := cmp.Or(err, reading); err != nil {
+	hold, readingHold := c.savedHold(ctx, id)
+	if err := cmp.Or(err, reading, readingHold); err != nil {
 		return err
 	}
 	export := &v1alpha1.TenantExport{
@@ -151,7 +176,7 @@ func (s *syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	if err != nil || export.Spec.Trigger != v1alpha1.TriggerFound {
 		return errors.Wrapf(err, "cannot create a TenantExport for bundle %s", id)
 	}
-	e := v1alpha1.EnvironmentExport{}
+	e := v1alpha1.EnvironmentExport{Hold: hold}
 	// Point the claim's spec.from.export at the new TenantExport, because another export may have taken the original name.
 	if b.Claim, err = claimFrom(b.Claim, export.Name); err != nil {
 		return errors.Wrapf(err, "cannot read the claim of bundle %s", id)

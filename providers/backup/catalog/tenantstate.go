@@ -25,12 +25,12 @@ type tenantState struct {
 	claimUID types.UID
 	exports  []v1alpha1.TenantExport
 
-	// The following fields are set only if the Tenant has spec.backup.keepObsolete.
+	// The following fields are set only if obsolete backups have an end.
 	restores []v1alpha1.TenantRestore
 	origins  []v1alpha1.Origin
 	heirs    []heir
-	// successors maps the composite of a deleted environment to the composite of an environment that was recreated from its backups.
-	successors map[types.UID]types.UID
+	// successors maps the composite of a deleted environment to the backups of the environments that were recreated from it, newest first.
+	successors map[types.UID][]retention.Backup
 
 	// deletions caches the results of deletionOf.
 	deletions map[types.UID]time.Time
@@ -41,22 +41,22 @@ func (s *syncer) readTenant(ctx context.Context, c *Catalog) (*tenantState, erro
 	exports, restores, origins := &v1alpha1.TenantExportList{}, &v1alpha1.TenantRestoreList{}, &v1alpha1.OriginList{}
 	own := client.InNamespace(names.TenantNamespace(tenant))
 	err := s.Client.List(ctx, exports, own)
-	if c.Settings.KeepObsolete != "" {
+	if c.keepObsolete() != "" {
 		err = cmp.Or(err,
-			s.rights.Uncached.List(ctx, restores, own), // The cache omits managedFields, which isDeclared needs.
+			s.rights.Uncached.List(ctx, restores, own), // The cache omits managedFields, which manifests.IsApplied needs.
 			s.Client.List(ctx, origins, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}))
 	}
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot read the tenant's objects")
 	}
-	state, err := c.RetentionState(ctx, exports.Items, s.o.Clock.Now())
+	state, err := RetentionState(ctx, s.Client, retention.Tenant{Name: tenant, UID: c.Tenant.UID}, exports.Items, s.o.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
 	t := &tenantState{
 		State: state, claimUID: c.claimUID, deletions: map[types.UID]time.Time{}, exports: exports.Items, restores: restores.Items, origins: origins.Items,
 	}
-	if c.Settings.KeepObsolete != "" {
+	if c.keepObsolete() != "" {
 		t.heirs = t.findHeirs()
 		t.successors = t.findSuccessors()
 	}
@@ -70,22 +70,22 @@ func Exists(claim *steading.Environment) bool {
 
 // existing returns the named environment, or nil if it is absent, deleted or expired.
 func (t *tenantState) existing(name string) *steading.Environment {
-	if i := slices.IndexFunc(t.Claims, func(c steading.Environment) bool { return c.Name == name && Exists(&c) }); i >= 0 {
-		return &t.Claims[i]
+	if i := slices.IndexFunc(t.Claims(), func(c steading.Environment) bool { return c.Name == name && Exists(&c) }); i >= 0 {
+		return &t.Claims()[i]
 	}
 	return nil
 }
 
 // isDeployed reports whether the environment with the given composite has a Release that is not deleted.
 func (t *tenantState) isDeployed(composite types.UID) bool {
-	return slices.ContainsFunc(t.Releases, func(r runtimev1.Release) bool {
+	return slices.ContainsFunc(t.Releases(), func(r runtimev1.Release) bool {
 		return r.Spec.ForProvider.Identity.UID == composite && !meta.WasDeleted(&r)
 	})
 }
 
 // isPartiallyRestored reports whether an interrupted restore of the named environment has not been resolved yet.
 func (t *tenantState) isPartiallyRestored(environment string) bool {
-	return slices.ContainsFunc(t.Releases, func(r runtimev1.Release) bool {
+	return slices.ContainsFunc(t.Releases(), func(r runtimev1.Release) bool {
 		return r.Spec.ForProvider.Identity.Environment == environment && r.Status.AtProvider.UnfinishedRestore != nil
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/steading-dev/steading/internal/bytesize"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
@@ -43,7 +44,7 @@ func (l listCommand) run(ctx context.Context, c *session) error {
 			_, _ = fmt.Fprintf(table, "%s\t%s\t-\t-\t-\n", e.ID, bundle.ReasonOf(refused))
 			return
 		}
-		_, _ = fmt.Fprintf(table, "%s\tSigned\t%s\t%s\t%s\n", e.ID, bundle.FormatSize(b.Size()), b.TenantUID, formatEnd(b, ends))
+		_, _ = fmt.Fprintf(table, "%s\tSigned\t%s\t%s\t%s\n", e.ID, bytesize.Format(b.Size()), b.TenantUID, formatEnd(b, ends))
 	})
 	if err != nil {
 		return err

@@ -1,5 +1,5 @@
 // Package cli implements the operator's commands for managing keys, exporting and importing bundles as files, and recovering a lost control
-// plane. See docs/operate/recovery.md. The commands are available as kubectl steading bundles and as the steading-backup binary.
+// plane. See docs/operate/recovery.md. The commands are available as kubectl steading bundles.
 package cli
 
 import (
@@ -20,8 +20,8 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	parent := &cobra.Command{
 		Use:   "bundles",
 		Short: "Manage backup keys and the backup bucket, and run a disaster recovery",
-		Example: `  # Generate the keys (needed only once)
-  kubectl steading bundles keys | kubectl create -f -
+		Example: `  # Generate the keys (needed only once), and keep their file outside the cluster
+  (umask 077 && set -C && kubectl steading bundles keys >backup-keys.yaml) && kubectl create -f backup-keys.yaml
 
   # Verify a tenant's bundles by reading them in full
   kubectl steading bundles verify acme

@@ -46,15 +46,11 @@ const platformTimeout = 20 * time.Second
 func (c *session) retentionState(ctx context.Context) (*retention.State, error) {
 	ctx, cancel := context.WithTimeout(ctx, platformTimeout)
 	defer cancel()
-	state := &retention.State{Now: time.Now()}
 	platform, err := c.cluster()
-	if err == nil {
-		state.Readers, err = platform.Readers(ctx)
+	if err != nil {
+		return retention.ForOperator(time.Now(), nil, nil, nil), err
 	}
-	if err == nil {
-		state.Backups, err = platform.Records(ctx)
-	}
-	return state, err
+	return platform.RetentionState(ctx, time.Now())
 }
 
 func (c *session) kit() (*recovery.Kit, error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/manifests"
 )
 
 // ofClaim maps an Environment to its FinalExport.
@@ -28,7 +29,10 @@ func skips(claim client.Object) bool {
 	return claim.GetAnnotations()[names.AnnotationSkipFinalExport] == "true"
 }
 
-func skipChanged(before, now client.Object) bool { return skips(before) != skips(now) }
+// claimChanged reports whether an update of a claim affects the last backup, or the objects that are copied for it.
+func claimChanged(before, now client.Object) bool {
+	return skips(before) != skips(now) || before.GetGeneration() != now.GetGeneration() || manifests.IsApplied(before) != manifests.IsApplied(now)
+}
 
 // observeDeletion retains the FinalExport of a deleted claim until the last backup is complete or abandoned.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport) (framework.State, error) {

@@ -7,4 +7,6 @@
 // An environment with keepDeleted has an idle FinalExport from the start, because nothing can be composed during a deletion. The
 // FinalExport is deleted with its claim, and takes the last backup before its finalizer is removed. Until then, the Boundary and the
 // Releases are reconciled as if they had not been deleted.
+//
+// While it is idle, the FinalExport keeps copies of the Secrets and ConfigMaps that a prune would delete together with the claim.
 package finalexport

@@ -11,6 +11,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -20,8 +21,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // firstRetry and lastRetry are the minimum and maximum delay between a failed export and the next attempt, which may pause the environment
@@ -34,20 +37,35 @@ const retryAfterVolumeLoss = 24 * time.Hour
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, o framework.Options) error {
+	watcher, err := metadata.NewForConfig(mgr.GetConfig())
+	if err != nil {
+		return errors.Wrap(err, "cannot create a client to watch the Secrets that claims refer to")
+	}
+	trigger := &framework.Trigger{}
+	references := tenantrefs.NewWatches(watcher, trigger.Enqueue)
+	if err := mgr.Add(references); err != nil {
+		return errors.Wrap(err, "cannot add the watches of the Secrets that claims refer to")
+	}
+	copies := secrets.Copies{Client: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims, Watch: references.Of}
 	return framework.Managed[*v1alpha1.FinalExport]{
 		Claim:   claimOf,
-		Connect: Connector(mgr.GetClient(), mgr.GetAPIReader(), o),
+		Connect: connector(copies, o),
 		Watches: []source.Source{
+			trigger,
 			framework.Watch(mgr, &v1alpha1.TenantExport{}, toFinalExport),
-			framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, framework.Changed(skipChanged)),
+			framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, framework.Changed(claimChanged)),
 		},
 	}.Setup(mgr, o)
 }
 
-// Connector returns the function that creates the external client for a FinalExport.
+// Connector returns the function that creates the external client for a FinalExport. Unlike the controller of [Setup], it watches nothing.
 func Connector(c client.Client, uncached client.Reader, o framework.Options) func(context.Context, *v1alpha1.FinalExport) (framework.External[*v1alpha1.FinalExport], error) {
+	return connector(secrets.Copies{Client: c, Uncached: uncached, Claims: o.Claims, Watch: func(context.Context, string, ...tenantrefs.Subject) {}}, o)
+}
+
+func connector(copies secrets.Copies, o framework.Options) func(context.Context, *v1alpha1.FinalExport) (framework.External[*v1alpha1.FinalExport], error) {
 	return func(context.Context, *v1alpha1.FinalExport) (framework.External[*v1alpha1.FinalExport], error) {
-		return &external{client: c, uncached: uncached, claims: o.Claims, now: o.Clock.Now()}, nil
+		return &external{client: copies.Client, uncached: copies.Uncached, claims: o.Claims, copies: copies, now: o.Clock.Now()}, nil
 	}
 }
 
@@ -71,6 +89,7 @@ type external struct {
 	// uncached bypasses the cache, so that a newly created export is not created twice.
 	uncached client.Reader
 	claims   *framework.ClaimReporter
+	copies   secrets.Copies
 	now      time.Time
 	// replaced holds the failed exports that a newer export has superseded.
 	replaced []v1alpha1.TenantExport
@@ -97,11 +116,15 @@ func labelOf(mg *v1alpha1.FinalExport) map[string]string {
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.FinalExport) (framework.State, error) {
 	switch {
 	case meta.WasDeleted(mg):
-		return e.observeDeletion(ctx, mg)
+		state, err := e.observeDeletion(ctx, mg)
+		if err == nil && state == framework.Missing {
+			err = e.copies.Delete(ctx, mg)
+		}
+		return state, err
 	case mg.Spec.ForProvider.Idle():
 		mg.Status.AtProvider = v1alpha1.FinalExportObservation{}
 		framework.MarkReady(mg)
-		return framework.Current, nil
+		return framework.Current, e.copies.Update(ctx, mg)
 	case framework.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation:
 		return framework.Current, nil
 	}

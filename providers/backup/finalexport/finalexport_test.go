@@ -1,7 +1,6 @@
 package finalexport
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -60,9 +59,7 @@ func (w *world) after(d time.Duration) []v1alpha1.TenantExport {
 	w.Helper()
 	w.api.Clock.Step(d)
 	c, key := w.line.Client(w.api), client.ObjectKeyFromObject(w.mg)
-	connect := func(context.Context, *v1alpha1.FinalExport) (framework.External[*v1alpha1.FinalExport], error) {
-		return &external{client: c, uncached: c, claims: framework.NewClaimReporter(w.claims, w.claims, w.events), now: w.api.Clock.Now()}, nil
-	}
+	connect := Connector(c, c, framework.Options{Claims: framework.NewClaimReporter(w.claims, w.claims, w.events), Clock: w.api.Clock})
 	o := framework.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder()}
 	for range 4 {
 		_, err := framework.Managed[*v1alpha1.FinalExport]{Connect: connect}.Reconciler(c, o).Reconcile(w.Context(), reconcile.Request{NamespacedName: key})

@@ -5,20 +5,23 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/internal/retention"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
 // advice returns the bundles in doctor's command for leftovers, or in its command for a full store.
 func (p *platform) advice(storeIsFull bool) (ids []string) {
 	p.Helper()
-	state, err := p.catalog().RetentionState(p.Context(), p.exports(), p.now())
+	exports := p.exports()
+	read, err := catalog.RetentionState(p.Context(), p.api, retention.Tenant{Name: "acme"}, exports, p.now())
 	p.must(err)
-	chosen := retention.Leftovers(*state, p.tenant, p.usageEvents())
+	state := retention.ForAdvice(p.now(), exports, read.Dependents)
+	chosen := state.Leftovers(p.tenant, p.usageEvents())
 	if storeIsFull {
-		state.Stored = map[string]bool{}
+		stored := map[string]bool{}
 		for _, id := range p.store.bundles() {
-			state.Stored[id] = true
+			stored[id] = true
 		}
-		chosen, _ = state.FreeSpace(math.MaxInt64)
+		chosen, _ = state.FreeSpace(stored, math.MaxInt64)
 	}
 	for _, b := range chosen {
 		ids = append(ids, b.Bundle)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -13,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/runtimeprovider"
@@ -29,6 +31,9 @@ type environment struct {
 	// size is the size of a full backup in bytes, and full is the newest full backup.
 	size int64
 	full *bundle.Manifest
+	// contents holds the stores and Secrets other than the home volume. damage is the reason why backups are incomplete, if they are.
+	contents contents
+	damage   xpv2.ConditionReason
 }
 
 func (e *environment) childMeta() metav1.ObjectMeta {
@@ -150,7 +155,7 @@ func (p *platform) expire(e *environment) {
 func (p *platform) addFinalExport(e *environment, expired bool) {
 	p.Helper()
 	e.final = &v1alpha1.FinalExport{ObjectMeta: e.childMeta()}
-	e.final.Spec.ForProvider = v1alpha1.FinalExportParameters{Identity: e.id, Claim: e.reference(), Expired: expired, KeepFor: p.tenant.Spec.Backup.KeepDeleted}
+	e.final.Spec.ForProvider = v1alpha1.FinalExportParameters{Identity: e.id, Claim: e.reference(), Expired: expired, KeepFor: backupdefaults.KeepDeleted(p.tenant.Spec.Backup)}
 	p.must(p.api.Create(p.Context(), e.final))
 	p.reconcile(&p.finalExporter, e.final.Name)
 }

@@ -1,10 +1,12 @@
 package lifetime
 
 import (
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/precedence"
 )
@@ -25,6 +27,12 @@ type backup struct {
 	noticed bool
 	// missed is true if the platform was down for more than an hour after that date.
 	missed bool
+	// promise is set if the backup is the last copy of some data before a loss.
+	promise promise
+	// lost names the stores and Secrets of this backup that a later backup did not have.
+	lost []string
+	// inheritable is true if an environment was recreated from this backup or from a later one.
+	inheritable bool
 	// deletedBy is who has named the bundle in a command since the last check.
 	deletedBy deleter
 }
@@ -56,26 +64,19 @@ func (s *sequence) noteRecreation(e *environment, from *backup) {
 	if a, b := s.family(e), s.family(source); a != b {
 		s.restoredFrom[a] = b
 	}
-	s.recreated[e] = true
+	e.contents = maps.Clone(s.store.contents[from.ID])
+	for _, b := range s.backups {
+		b.inheritable = b.inheritable || s.family(b.owner) == s.family(e) && !b.CreatedAt.After(from.CreatedAt)
+	}
 	alone := !slices.ContainsFunc(s.live(), func(other *environment) bool { return other != e && s.family(other) == s.family(e) })
-	if !alone || s.environments[source.claim.Name] != e || s.tenant.Spec.Backup.KeepObsolete == "" || from.TenantUID != string(s.home.Spec.ForProvider.Identity.UID) {
+	if !alone || s.environments[source.claim.Name] != e || s.tenant.Spec.Backup.KeepObsolete == steading.KeepForever || from.TenantUID != string(s.home.Spec.ForProvider.Identity.UID) {
 		return
 	}
 	for _, b := range s.backups {
-		if b.source == from.source || slices.Contains(from.history, b) {
+		if !b.CreatedAt.After(from.CreatedAt) && (b.source == from.source || slices.Contains(from.history, b)) {
 			b.owner = e
 		}
 	}
-}
-
-// isRecreated reports whether an existing environment has been completely recreated from a backup's family.
-func (s *sequence) isRecreated(b *backup) bool {
-	for _, e := range s.environments {
-		if s.recreated[e] && s.family(e) == s.family(b.owner) {
-			return true
-		}
-	}
-	return false
 }
 
 // check compares the bucket and the API server with what users have been promised.
@@ -102,6 +103,7 @@ func (s *sequence) check() {
 	}
 	for _, b := range removed {
 		s.counts["removed backups"]++
+		s.checkPromises(b)
 		s.checkRemoval(b, records)
 	}
 	for _, b := range s.backups {
@@ -134,6 +136,7 @@ func (s *sequence) noteNewBackups() {
 		if base := m.Artifacts[0].Base; base != nil {
 			b.base = base.Bundle
 		}
+		s.noteLosses(b)
 		s.backups = append(s.backups, b)
 		s.counts["backups"]++
 	}
@@ -147,9 +150,11 @@ func (s *sequence) backup(id string) *backup {
 func (s *sequence) checkDate(b *backup, e *v1alpha1.EnvironmentExport) {
 	s.Helper()
 	switch end := e.End(); {
+	case end.IsZero() && s.tenant.Spec.Backup.KeepObsolete == steading.KeepForever:
+		b.shown = time.Time{}
 	case end.IsZero():
-		if s.isRecreated(b) || s.tenant.Spec.Backup.KeepObsolete == "" {
-			b.shown = time.Time{}
+		if b.Scheduled && b.shown.After(s.now()) && !b.noticed && e.Obsolescence.Period != "" && !b.inheritable {
+			s.violate("recreation", "%s has lost its date, although its environment was recreated from an older backup", b.ID)
 		}
 	case end.Before(b.shown) && b.shown.After(s.now()):
 		s.violate("earlier", "the date of %s has moved from %s to %s", b.ID, b.shown, end)
@@ -184,7 +189,7 @@ func (s *sequence) checkRemoval(b *backup, records map[string]*v1alpha1.Environm
 		s.violate("date", "%s was deleted at %s, although it was shown to last until %s", b.ID, now, b.shown)
 	case b.deletedBy == nobody && b.missed && !b.noticed && !isBase && !replaced(now.Add(notice)):
 		s.violate("notice", "%s was due at %s, and was deleted without notice at %s", b.ID, b.shown, now)
-	case b.deletedBy == nobody && !b.shown.IsZero():
+	case b.deletedBy == nobody && !b.shown.IsZero() && (!b.Scheduled || !s.isLive(b.owner)):
 	case s.isLive(b.owner) && !replaced(b.shown):
 		s.violate("replacement", "%s was deleted, and its environment has no backup that lasts as long and opens with the same keys", b.ID)
 	}
@@ -206,7 +211,8 @@ func (s *sequence) checkCleanUp() {
 	s.Helper()
 	for _, x := range s.exports() {
 		for _, e := range x.Status.Environments {
-			needed := slices.ContainsFunc(s.backups, func(b *backup) bool { return b.stored && b.base == e.Bundle })
+			// An imported backup no longer needs its base, but its TenantExport may still name it.
+			needed := slices.ContainsFunc(s.backups, func(b *backup) bool { return b.stored && b.Artifacts[0].Layers()[0].Bundle == e.Bundle })
 			if !e.End().IsZero() && e.End().Before(s.now()) && !needed {
 				s.violate("clean-up", "%s remains, although it ended at %s", e.Bundle, e.End())
 			}

@@ -25,10 +25,10 @@ func deleted(t *testing.T) *platform {
 	return p
 }
 
-// request takes a backup with the given name and spec.keepFor, and returns its bundle.
-func (p *platform) request(e *environment, name string, keepFor steading.Period) string {
+// request takes a backup with the given name that is kept for a day, and returns its bundle.
+func (p *platform) request(e *environment, name string) string {
 	p.Helper()
-	x := &v1alpha1.TenantExport{ObjectMeta: inTenant(name), Spec: v1alpha1.TenantExportSpec{Environments: []string{e.claim.Name}, KeepFor: keepFor}}
+	x := &v1alpha1.TenantExport{ObjectMeta: inTenant(name), Spec: v1alpha1.TenantExportSpec{Environments: []string{e.claim.Name}, KeepFor: "1d"}}
 	p.must(p.api.Create(p.Context(), x))
 	p.runExports()
 	p.exists(x)
@@ -56,6 +56,7 @@ func TestAnOverdueBackupGetsSevenDays(t *testing.T) {
 	p := deleted(t)
 	p.after(period + time.Hour + time.Second)
 	p.wantOutput(p.now().Add(notice).Format(time.RFC3339), "list")
+	p.wantBackedUp(steading.ReasonBackupsOverdue)
 	p.wantEndAfter(notice, first, second)
 }
 
@@ -71,9 +72,9 @@ func TestEachDateGetsOneNotice(t *testing.T) {
 
 func TestAnOverdueBackupWithANewerOneGetsNoNotice(t *testing.T) {
 	p, dev := backedUp(t)
-	p.request(dev, "replaced", "1d")
+	p.request(dev, "replaced")
 	p.night()
-	p.request(dev, "newest", "1d")
+	p.request(dev, "newest")
 	p.after(period)
 	p.wantBackups(first, second, "dev-20270103-0300", "newest")
 }
@@ -101,7 +102,7 @@ func TestAnImportedBackupGetsSevenDays(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := deleted(t)
 			p.after(period)
-			id, file := p.request(p.create("shop", mi), "archive", "1d"), filepath.Join(t.TempDir(), "archive.tar")
+			id, file := p.request(p.create("shop", mi), "archive"), filepath.Join(t.TempDir(), "archive.tar")
 			p.wantOutput("wrote", "export", id, file)
 			remove(p, id)
 			p.wantOutput("kept until at least", "import", file)

@@ -1,13 +1,11 @@
 package lifetime
 
 import (
-	"strings"
 	"testing"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
@@ -24,7 +22,7 @@ const first, second = "dev-20270101-0300", "dev-20270102-0300"
 
 const period, year = 30 * day, 365 * day
 
-// backedUp returns a platform with the settings of install, and an environment with two scheduled backups.
+// backedUp returns a platform with the default settings, and an environment with two scheduled backups.
 func backedUp(t *testing.T) (*platform, *environment) {
 	t.Helper()
 	p := newPlatform(t, &lostwrites.Line{}, installedSettings(t))
@@ -190,7 +188,7 @@ func TestARequestedCloneDelaysTheEnd(t *testing.T) {
 
 func TestBackupsFromBeforeTheFieldNeverEnd(t *testing.T) {
 	p := newPlatform(t, &lostwrites.Line{}, installedSettings(t))
-	p.setPeriod("")
+	p.setPeriod(steading.KeepForever)
 	dev := p.create("dev", 100*mi)
 	p.night()
 	p.restore(dev, "undo", v1alpha1.Complete)
@@ -200,12 +198,12 @@ func TestBackupsFromBeforeTheFieldNeverEnd(t *testing.T) {
 	p.wantNoEnd(first, "before-undo")
 }
 
-func TestRemovingTheFieldCancelsThePeriods(t *testing.T) {
+func TestKeepingForeverCancelsThePeriods(t *testing.T) {
 	p, dev := backedUp(t)
 	p.deleteWithoutBackup(dev)
 	p.sync()
 	p.after(period - time.Hour)
-	p.setPeriod("")
+	p.setPeriod(steading.KeepForever)
 	p.wantNoEnd(first, second)
 	p.setPeriod("30d")
 	p.wantEndAfter(period, first, second)
@@ -376,7 +374,7 @@ func TestRequestedBackupsNeverEnd(t *testing.T) {
 	p.wantNoEnd("requested")
 }
 
-func TestTheScheduleSkipsPreviewsAndSandboxesOnlyWithTheField(t *testing.T) {
+func TestTheScheduleSkipsPreviewsAndSandboxes(t *testing.T) {
 	p := newPlatform(t, &lostwrites.Line{}, installedSettings(t))
 	p.create("pr", mi, preview)
 	p.create("box", mi, sandbox)
@@ -384,9 +382,9 @@ func TestTheScheduleSkipsPreviewsAndSandboxesOnlyWithTheField(t *testing.T) {
 	p.night()
 	p.wantBackups("own-20270101-0300")
 	p.wantBackedUp(xpv2.ReasonAvailable)
-	p.setPeriod("")
+	p.setPeriod(steading.KeepForever)
 	p.night()
-	p.wantBackups("own-20270101-0300", "own-20270102-0300", "pr-20270102-0300", "box-20270102-0300")
+	p.wantBackups("own-20270101-0300", "own-20270102-0300")
 }
 
 // wantBackedUp expects the reason that the Tenant's condition BackedUp is derived from, and returns the message.
@@ -416,11 +414,7 @@ func shrunk(t *testing.T) (*platform, *environment) {
 
 func TestThePrintedCommandEndsTheShrinkAlarm(t *testing.T) {
 	p, _ := shrunk(t)
-	_, command, _ := strings.Cut(p.wantBackedUp(steading.ReasonBundleShrunk), "kubectl annotate tenantexport ")
-	args := strings.Fields(command)
-	key, value, _ := strings.Cut(args[3], "=")
-	named := &v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: args[2], Name: args[0]}}
-	p.change(named, func() { metav1.SetMetaDataAnnotation(&named.ObjectMeta, key, value) })
+	p.runPrinted(p.wantBackedUp(steading.ReasonBundleShrunk))
 	p.wantBackedUp(xpv2.ReasonAvailable)
 }
 
@@ -447,11 +441,11 @@ func TestAComposeSecretEndsOnlyIfNothingNeedsIt(t *testing.T) {
 		prepare func(*platform, *corev1.Secret)
 		stays   bool
 	}{
-		"Unused":          {func(*platform, *corev1.Secret) {}, false},
-		"WithoutTheField": {func(p *platform, _ *corev1.Secret) { p.setPeriod("") }, true},
-		"UpAgain":         {func(p *platform, _ *corev1.Secret) { p.create("shop", mi) }, true},
-		"UsedByACopy":     {func(p *platform, _ *corev1.Secret) { p.create("copy", mi, uses) }, true},
-		"UsedByABackup":   {func(p *platform, _ *corev1.Secret) { backUp(p, p.create("copy", mi, uses)) }, true},
+		"Unused":        {func(*platform, *corev1.Secret) {}, false},
+		"KeptForever":   {func(p *platform, _ *corev1.Secret) { p.setPeriod(steading.KeepForever) }, true},
+		"UpAgain":       {func(p *platform, _ *corev1.Secret) { p.create("shop", mi) }, true},
+		"UsedByACopy":   {func(p *platform, _ *corev1.Secret) { p.create("copy", mi, uses) }, true},
+		"UsedByABackup": {func(p *platform, _ *corev1.Secret) { backUp(p, p.create("copy", mi, uses)) }, true},
 		"WrittenAgain": {func(p *platform, s *corev1.Secret) {
 			p.change(s, func() {
 				s.Annotations = map[string]string{names.AnnotationWrittenAt: p.now().Add(2 * day).Format(time.RFC3339)}

@@ -69,7 +69,7 @@ func inTenant(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: namespace, Name: name}
 }
 
-// installedSettings returns the backup settings of the Tenant that install prints, with the defaults of the Tenant's schema.
+// installedSettings returns the backup settings of a Tenant that sets nothing, which has only the defaults of the schema.
 func installedSettings(t *testing.T) steading.TenantBackup {
 	t.Helper()
 	var xrd struct {
@@ -89,7 +89,6 @@ func installedSettings(t *testing.T) steading.TenantBackup {
 	if tenant.Spec.Backup.KeepObsolete != "" {
 		t.Fatal("spec.backup.keepObsolete has a default, so an upgrade would set it on existing Tenants")
 	}
-	readYAML(t, "testdata/tenant.yaml", &tenant)
 	return *tenant.Spec.Backup
 }
 
@@ -155,8 +154,17 @@ func (p *platform) install(settings steading.TenantBackup, now time.Time) {
 	p.schedule = &v1alpha1.BackupSchedule{ObjectMeta: inSystem("acme")}
 	p.schedule.Spec.ForProvider.Identity = p.home.Spec.ForProvider.Identity
 	p.must(p.api.Create(p.Context(), p.schedule))
+	p.startDefaults()
 	p.configure(func(b *steading.TenantBackup) { *b = settings })
 	p.restart()
+}
+
+// startDefaults records that the defaults apply from now on, as the first reconcile of the BackupSchedule does.
+func (p *platform) startDefaults() {
+	p.Helper()
+	p.exists(p.schedule)
+	p.schedule.Status.AtProvider.DefaultsSince = framework.Now(p.api.Clock)
+	p.must(p.api.Status().Update(p.Context(), p.schedule))
 }
 
 // configure changes the Tenant's spec.backup.

@@ -22,7 +22,7 @@ var (
 )
 
 // stepsPerSequence does not include the steps that start and end every sequence.
-const stepsPerSequence = 24
+const stepsPerSequence = 30
 
 // A sequence runs random steps on a platform, and keeps its own record of what users may expect.
 type sequence struct {
@@ -43,10 +43,10 @@ type sequence struct {
 	// backups holds every backup that was ever taken, oldest first.
 	backups      []*backup
 	restoredFrom map[*environment]*environment
-	recreated    map[*environment]bool
 	// loading maps each unfinished clone to the backup that it has accepted.
 	loading map[*environment]*backup
 	blocked map[*environment]*precedence.Deletion
+	waits   map[*environment]wait
 }
 
 // TestRandomSequencesLoseNoBackup checks the promises about backups after each step. To repeat a failed sequence, pass -seed and
@@ -66,7 +66,7 @@ func TestRandomSequencesLoseNoBackup(t *testing.T) {
 func runSequence(t *testing.T, seed uint64, settings steading.TenantBackup, counts map[string]int) {
 	s := &sequence{
 		random: rand.New(rand.NewPCG(seed, 0)), counts: counts, files: map[string]string{},
-		restoredFrom: map[*environment]*environment{}, recreated: map[*environment]bool{},
+		restoredFrom: map[*environment]*environment{}, waits: map[*environment]wait{},
 		loading: map[*environment]*backup{}, blocked: map[*environment]*precedence.Deletion{},
 	}
 	settings.Keep = pick(s, retentions)

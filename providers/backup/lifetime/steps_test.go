@@ -24,7 +24,7 @@ import (
 var (
 	environmentNames = []string{"shop", "blog"}
 	retentions       = []*steading.Retention{{Last: 1}, {Last: 1}, {Last: 2, Monthly: 2}, {Daily: 7, Weekly: 4}}
-	periods          = []steading.Period{"", "2d", "30d", "30d", "365d"}
+	periods          = []steading.Period{steading.KeepForever, "2d", "", "30d", "365d"}
 	ownersKey        = sync.OnceValues(age.GenerateX25519Identity)
 )
 
@@ -37,6 +37,11 @@ func init() {
 		step
 	}{
 		{8, step{"night", (*sequence).takeScheduled}},
+		{8, step{"contents", (*sequence).changeContents}},
+		{2, step{"refused clone", (*sequence).startRefusedClone}},
+		{2, step{"lose volume", (*sequence).loseAVolume}},
+		{1, step{"interrupt restore", (*sequence).interruptARestore}},
+		{2, step{"stop waiting", (*sequence).stopWaiting}},
 		{3, step{"request", (*sequence).request}},
 		{1, step{"fail backups", (*sequence).failScheduled}},
 		{3, step{"create", (*sequence).createEmpty}},
@@ -66,6 +71,7 @@ func init() {
 // followUps holds the steps that tend to follow a step. Most faults need a certain order of several steps, which would otherwise be rare.
 var followUps = map[string][]string{
 	"delete": {"clone", "create"}, "create": {"restore"}, "restore": {"night"}, "clone": {"doctor", "night", "delete"}, "request": {"doctor", "request"},
+	"contents": {"night", "night", "request"}, "refused clone": {"night", "wait"}, "lose volume": {"wait"}, "interrupt restore": {"night", "wait"},
 }
 
 func (s *sequence) stepAfter(last string) step {
@@ -115,7 +121,7 @@ func (s *sequence) freeName(among ...string) string {
 func (s *sequence) createEmpty() bool {
 	name := s.freeName(environmentNames...)
 	if name != "" {
-		s.create(name, 100*mi)
+		s.create(name, 100*mi).contents = someContents()
 	}
 	return name != ""
 }
@@ -175,7 +181,7 @@ func (s *sequence) deleteOne() bool {
 		return false
 	}
 	s.note(e.claim.Name)
-	if s.store.skewed || s.oneIn(2) {
+	if s.store.skewed || e.damage != "" || s.oneIn(2) { // An incomplete last backup would block the deletion.
 		s.deleteWithoutBackup(e)
 	} else {
 		s.delete(e)
@@ -184,7 +190,7 @@ func (s *sequence) deleteOne() bool {
 }
 
 func (s *sequence) expireOne() bool {
-	e := pick(s, s.live())
+	e := pick(s, s.undamaged())
 	if e == nil {
 		return false
 	}
@@ -232,14 +238,14 @@ func (s *sequence) unblock() bool {
 	return true
 }
 
-// startClone creates a clone that accepts a backup. Most clones recreate an environment from its newest backup, and finish at once.
+// startClone creates a clone that accepts a backup. Most clones recreate an environment, and finish at once.
 func (s *sequence) startClone() bool {
-	from := pick(s, s.storedBackups(anyBackup))
+	from := pick(s, s.storedBackups(isWhole))
 	if from == nil {
 		return false
 	}
-	if !s.oneIn(3) {
-		history := s.storedBackups(func(b *backup) bool { return b.Environment == from.Environment })
+	if s.oneIn(2) {
+		history := s.storedBackups(func(b *backup) bool { return b.Environment == from.Environment && isWhole(b) })
 		from = history[len(history)-1]
 	}
 	name := s.freeName(from.Environment, from.Environment, "copy")
@@ -310,7 +316,7 @@ func (s *sequence) restoreInPlace() bool {
 	if e == nil {
 		return false
 	}
-	from := pick(s, s.storedBackups(func(b *backup) bool { return b.Environment == e.claim.Name }))
+	from := pick(s, s.storedBackups(func(b *backup) bool { return b.Environment == e.claim.Name && isWhole(b) }))
 	if from == nil {
 		return false
 	}
@@ -365,6 +371,7 @@ func (s *sequence) importFile() bool {
 	_, err := s.bundles("import", s.files[b.ID])
 	s.must(err)
 	b.stored, b.base = true, ""
+	maps.DeleteFunc(s.waits, func(e *environment, w wait) bool { return w.backup == b && e.damage == steading.ReasonVolumeLost })
 	b.shown, b.noticed = s.now().Add(notice), true
 	s.reconcile(&s.reviewer, "acme")
 	s.reconcile(&s.scheduler, "acme")
@@ -483,6 +490,9 @@ func (s *sequence) deleteByName() bool {
 func (s *sequence) finishEverything() bool {
 	for _, e := range s.where(func(e *environment) bool { return s.loading[e] != nil }) {
 		s.completeClone(e)
+	}
+	if e := s.environments["refused"]; e != nil { // A clone delays the end of obsolete backups for as long as it exists.
+		s.deleteWithoutBackup(e)
 	}
 	for s.unblock() {
 		s.sync()

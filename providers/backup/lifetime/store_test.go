@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"encoding/json"
+	"maps"
 	"path"
 	"slices"
 	"sync/atomic"
@@ -42,13 +43,15 @@ type store struct {
 	// sealed holds the manifests of all bundles that were ever written, oldest first. sources holds their environments by ID.
 	sealed  []bundle.Manifest
 	sources map[string]*environment
+	// contents holds what each bundle has besides the home volume, by ID.
+	contents map[string]contents
 	// sealing is true while the test writes a bundle. Those writes are never lost.
 	sealing atomic.Bool
 }
 
 func newStore(t *testing.T, line *lostwrites.Line) *store {
 	t.Helper()
-	s := &store{sizes: map[string]int64{}, sources: map[string]*environment{}, archive: backupdestination.Archive(t, "notes")}
+	s := &store{sizes: map[string]int64{}, sources: map[string]*environment{}, contents: map[string]contents{}, archive: backupdestination.Archive(t, "notes")}
 	s.bucket = s3memory.Start(t, func(what string, apply func() error) error {
 		if s.sealing.Load() {
 			return apply()
@@ -153,7 +156,7 @@ func (p *platform) seal(e *environment, export string, m bundle.Manifest) bundle
 	}
 	c.MarkUnrequested(&m, e.id.UID)
 	p.must(c.MarkLineage(p.Context(), &m, e.id.UID))
-	claim, err := json.Marshal(map[string]any{"apiVersion": "steading.dev/v1alpha1", "kind": "Environment", "spec": e.claim.Spec})
+	claim, err := json.Marshal(map[string]any{"apiVersion": "steading.dev/v1alpha1", "kind": "Environment", "spec": e.claim.Spec, "contents": slices.Sorted(maps.Keys(e.contents))})
 	p.must(err)
 	m.Claim = claim
 	home := bundle.Artifact{Kind: "volume", Component: names.RuntimeContainer, Name: "home", Path: bundle.Path("volume", names.RuntimeContainer, "home")}
@@ -165,7 +168,9 @@ func (p *platform) seal(e *environment, export string, m bundle.Manifest) bundle
 		home.Base = new(e.full.FullCopy(e.full.Artifacts[0]))
 		p.store.sizes[m.ID] = e.size * changedPercent / 100
 	}
+	home.WholeDataSize = e.size
 	m.Artifacts = []bundle.Artifact{home}
+	p.addContents(e, &m)
 	p.must(bundle.Seal(p.Context(), c.Bucket, c.Keys, m))
 	p.store.bucket.Remove(func(key string) bool { return path.Ext(key) == ".sha256" }) // Nothing reads these files, and listings are faster without them.
 	p.must(c.MarkReadBack(p.Context(), m.ID, p.now()))

@@ -30,6 +30,9 @@ const (
 	workingDays          = 5
 
 	recoveryDay = 45
+	// omissionDay is the day from which a Secret of the first lasting environment is missing. That environment also has a cache that is
+	// emptied each week.
+	omissionDay = 50
 	// steadyDay is the day from which nothing may grow.
 	steadyDay = 90
 	// firstFailingDay begins a week in which every backup fails.
@@ -72,6 +75,7 @@ func (s *simulation) run(days int) {
 	s.Helper()
 	for n := 0; n < days && s.store.refused == 0; n++ {
 		s.store.failing = n >= firstFailingDay && n < firstFailingDay+7
+		s.changeContents(n)
 		s.advanceTo(3)
 		s.reconcile(&s.scheduler, "acme") // This also applies the retention to the previous night's backups.
 		s.runExports()
@@ -94,6 +98,14 @@ func (s *simulation) run(days int) {
 		}
 		s.measure()
 	}
+}
+
+func (s *simulation) changeContents(n int) {
+	c := contents{uploads: {size: 9 * mi}, appKey: {key: "APP_KEY", omitted: n >= omissionDay}}
+	if n%7 == 3 {
+		c[uploads] = item{size: emptySize}
+	}
+	s.environments["app-0"].contents = c
 }
 
 // recover replaces the control plane, and recreates the lasting environments from their backups.
@@ -219,9 +231,12 @@ func (s *simulation) checkLasting(n int) {
 			s.Fatalf("day %d: the backups of %s have the ages %v", n, name, ages)
 		}
 	}
-	if s.store.failing {
+	switch {
+	case s.store.failing:
 		s.wantBackedUp(steading.ReasonExportFailed)
-	} else {
+	case n >= omissionDay && n < omissionDay+30:
+		s.wantBackedUp(steading.ReasonDataOmitted)
+	default:
 		s.wantBackedUp(xpv2.ReasonAvailable)
 	}
 }
@@ -268,14 +283,13 @@ func TestADefaultInstallationRunsForAYear(t *testing.T) {
 	simulateYear(t, true)
 }
 
-func TestWithoutKeepObsoleteTheStoreFillsWithinAMonth(t *testing.T) {
+func TestWithoutKeepObsoleteTheStoreKeepsGrowing(t *testing.T) {
 	slow.Test(t)
 	settings := installedSettings(t)
-	settings.KeepObsolete = ""
+	settings.KeepObsolete = steading.KeepForever
 	s := newSimulation(t, settings, true)
-	s.run(30)
-	if s.store.refused == 0 {
-		t.Errorf("the store holds only %d bytes", s.store.used())
+	s.run(steadyDay + 28)
+	if len(s.growth()) == 0 {
+		t.Errorf("the store stays at %d bytes", s.store.used())
 	}
-	t.Logf("the store refuses a backup on day %d", len(s.bytes))
 }

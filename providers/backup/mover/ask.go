@@ -44,10 +44,14 @@ func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Durati
 		}
 		return errors.Is(err, recipe.ErrNotReady), err
 	})
-	if err != nil {
+	switch {
+	case errors.Is(err, recipe.ErrInexact):
+		return failedError{DumpInexact, err}
+	case err != nil:
 		return failedError{LoginFailed, err}
+	default:
+		return nil
 	}
-	return nil
 }
 
 // fit lets the recipe inspect the beginning of the artifact, to check that the artifact can be restored. It does not need a running

@@ -41,6 +41,7 @@ type Mover struct {
 	suffix         string
 	volume         VolumeReport
 	ownersLost     bool
+	fileSystemSize int64
 	// base is set if the dump is written as a delta. signature describes a full dump that may become a base.
 	base      *delta.Base
 	signature *delta.Signature
@@ -57,9 +58,11 @@ func (u *Mover) Progress() Report {
 func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
+	report.FileSystemSize = u.fileSystemSize
 	if err != nil {
 		report.Reason, report.Message, report.Damaged = reasonOf(err), oneLine(err.Error()), errors.Is(err, recipe.ErrDamaged)
 		report.Incomplete = errors.Is(err, recipe.ErrIncomplete)
+		report.OutOfSpace = outOfSpace(err)
 		return report
 	}
 	report.Done, report.SHA256, report.Volume, report.OwnersLost = true, u.digest, u.volume, u.ownersLost
@@ -107,18 +110,12 @@ func (u *Mover) run(ctx context.Context) error {
 	switch o.Action {
 	case Ask:
 		return nil
+	case Measure:
+		return u.checkSpace(ctx)
 	case Empty:
 		return u.empty(ctx, r)
 	case Dump:
-		switch {
-		case o.Passes == nil:
-			defer u.weigh(ctx, nil)()
-			return u.dump(ctx, b, r.Dump)
-		case o.Store.Kind() == datastores.Volume:
-			return u.dumpVolume(ctx, b)
-		default:
-			return u.dumpServer(ctx, r, b)
-		}
+		return u.dumpStore(ctx, r, b)
 	case Restore:
 		if o.Store.Kind() == datastores.Volume {
 			return u.restoreVolume(ctx, b)
@@ -134,6 +131,22 @@ func (u *Mover) run(ctx context.Context) error {
 		}
 		return target.Check(ctx)
 	}
+}
+
+func (u *Mover) dumpStore(ctx context.Context, r recipe.Recipe, b bucket) (err error) {
+	switch o := u.Order; {
+	case o.Passes == nil:
+		defer u.weigh(ctx, nil)()
+		err = u.dump(ctx, b, r.Dump)
+	case o.Store.Kind() == datastores.Volume:
+		err = u.dumpVolume(ctx, b)
+	default:
+		err = u.dumpServer(ctx, r, b)
+	}
+	if err == nil {
+		u.recordDatabaseSize(ctx, r)
+	}
+	return err
 }
 
 // markFixed reports that the dump's point in time is fixed, so the pause may end.

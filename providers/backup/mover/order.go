@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/httptransport"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
@@ -36,6 +37,8 @@ const (
 	Ask Action = "Ask"
 	// Fit checks whether the component's image can restore the artifact in Order.Download.
 	Fit Action = "Fit"
+	// Measure checks whether a volume can hold Order.Needs.
+	Measure Action = "Measure"
 	// Empty removes all files of a volume.
 	Empty Action = "Empty"
 )
@@ -68,6 +71,10 @@ type Order struct {
 	Turn *Download `json:"turn,omitempty"`
 	// Only limits a restore to one path of a volume, and leaves the rest unchanged.
 	Only *Only `json:"only,omitempty"`
+	// Folders limits a restore to these directories of a volume, which are replaced. The paths are clean, and relative to the volume's root.
+	Folders []string `json:"folders,omitempty"`
+	// Needs is the least that the restored data takes. The mover does not empty a volume that cannot hold it.
+	Needs volumearchive.Footprint `json:"needs,omitzero"`
 }
 
 // Only is a file or folder to restore.
@@ -92,13 +99,14 @@ type Passes struct {
 	// copy of Since is already a suitable base.
 	Ahead bool `json:"ahead,omitempty"`
 	// Signal is the URL of an object that contains [Frozen] or [Stopped] once the environment is paused. The backup pod copies the volume
-	// while it is in use, and then waits for the signal. If neither Ahead nor Signal is set, the volume is assumed not to be in use.
+	// while it is in use, and then waits for the signal. If neither Ahead nor Signal is set, the environment is already paused.
 	Signal string `json:"signal,omitempty"`
 }
 
 // Contents of a signal object.
 const (
-	Frozen  = "Frozen"
+	Frozen = "Frozen"
+	// Stopped means that every workload that may be stopped has stopped. The backup pod then finishes even if files keep changing.
 	Stopped = "Stopped"
 	// Others replaces Frozen or Stopped once the point in time of the home volume's dump is fixed. The dumps of the other data stores may
 	// then begin.
@@ -171,7 +179,7 @@ func (o Order) validate() error {
 			return errors.New("the mover's instructions have neither an upload nor a download")
 		}
 		return nil
-	case Check, Ask, Empty:
+	case Check, Ask, Measure, Empty:
 	default:
 		return fmt.Errorf("the mover's instructions have the unknown action %.40q", o.Action)
 	}

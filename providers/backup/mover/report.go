@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 )
 
 // Reasons why a backup pod fails.
@@ -22,9 +23,10 @@ const (
 	InvalidOrder     = "InvalidOrder"
 	DoesNotFit       = "DoesNotFit"
 	DatabaseLocked   = "DatabaseLocked"
+	DumpInexact      = "DumpInexact"
 )
 
-var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder, DoesNotFit, DatabaseLocked}
+var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder, DoesNotFit, DatabaseLocked, DumpInexact}
 
 // maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
 const maxMessage = 600
@@ -48,9 +50,13 @@ type Report struct {
 	Damaged bool `json:"damaged,omitempty"`
 	// Incomplete is true if a restore has loaded everything except the statements that Message lists.
 	Incomplete bool `json:"incomplete,omitempty"`
+	// OutOfSpace is true if the failure is caused by a volume that is too small.
+	OutOfSpace bool `json:"outOfSpace,omitempty"`
+	// FileSystemSize is the size in bytes of the file system of the order's volume. It is zero if it is unknown.
+	FileSystemSize int64 `json:"fileSystemSize,omitempty"`
 	// Stage is the dump's progress with respect to the pause.
 	Stage Stage `json:"stage,omitempty"`
-	// Volume describes the finished dump of an order with [Passes].
+	// Volume describes a finished dump.
 	Volume VolumeReport `json:"volume,omitzero"`
 	// OwnersLost is true if a restore could not set the ownership of files.
 	OwnersLost bool `json:"ownersLost,omitempty"`
@@ -64,9 +70,9 @@ type Stage string
 const (
 	// Waiting means that the dump needs the environment to be paused now.
 	Waiting Stage = "Waiting"
-	// Restless means that the runtime must stop, because files change even though it is frozen.
+	// Restless means that the dump waits for the signal [Stopped], because files change even though the environment is frozen.
 	Restless Stage = "Restless"
-	// Untracked means that the runtime must stop, because the file system does not reveal every change.
+	// Untracked means that the dump waits for the signal [Stopped], because the file system does not reveal every change.
 	Untracked Stage = "Untracked"
 	// Fixed means that the dump no longer needs the pause.
 	Fixed Stage = "Fixed"
@@ -78,10 +84,14 @@ type VolumeReport struct {
 	// written in several passes.
 	Difference bool `json:"difference,omitempty"`
 	Amended    bool `json:"amended,omitempty"`
+	// FilesChanged is true if files changed during the last pass, so that the archive is not from a single point in time.
+	FilesChanged bool `json:"filesChanged,omitempty"`
 	// PatchedSHA256 is set if the artifact is a delta against that full copy. It is the digest of the data that the delta encodes.
 	PatchedSHA256 string `json:"patchedSha256,omitempty"`
 	// WholeDataSize is about the size of a full copy in one pass, before compression.
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
+	// Needs is the footprint of a volume's files, or the size of a server's databases. It is zero if it is unknown.
+	Needs volumearchive.Footprint `json:"needs,omitzero"`
 	// Index describes the uploaded index file. It is zero if no index was uploaded.
 	Index File `json:"index,omitzero"`
 }
@@ -94,7 +104,9 @@ type File struct {
 }
 
 func (v VolumeReport) valid() bool {
-	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size) >= 0 && max(len(v.Index.SHA256), len(v.PatchedSHA256)) <= 64
+	const mostBytes, mostInodes = 1 << 56, 1 << 40 // Sizes that are computed from the needs must not overflow.
+	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size, v.Needs.Bytes, v.Needs.Inodes) >= 0 &&
+		v.Needs.Bytes < mostBytes && v.Needs.Inodes < mostInodes && max(len(v.Index.SHA256), len(v.PatchedSHA256)) <= 64
 }
 
 // ParseReport parses the last line of a backup pod's output. The environment's owners can forge that output, so ParseReport enforces limits

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/volumearchive"
@@ -15,7 +16,7 @@ const (
 	signalEvery = 50 * time.Millisecond
 	// A live pass that takes longer than catchUp is followed by another, so that less is left for the pause.
 	catchUp = 3 * time.Second
-	// A frozen volume that keeps changing gets up to maxRounds passes, as long as each copies fewer than cheapRound bytes.
+	// A paused volume that keeps changing gets up to maxRounds passes, as long as each copies fewer than cheapRound bytes.
 	maxRounds, cheapRound = 4, 64 << 20
 )
 
@@ -36,6 +37,12 @@ func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 		u.suffix, u.ownersLost = suffix, result.OwnersLost > 0
 		return err
 	}
+	if len(u.Order.Folders) > 0 {
+		return u.replaceFolders(ctx, layers)
+	}
+	if err := u.checkSpace(ctx); err != nil {
+		return err
+	}
 	first := layers[0]
 	layers[0] = func() (io.ReadCloser, error) {
 		r, err := first()
@@ -44,6 +51,16 @@ func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 	}
 	result, err := volumearchive.Restore(ctx, u.Order.Dir, layers...)
 	u.ownersLost = result.OwnersLost > 0
+	return err
+}
+
+func (u *Mover) replaceFolders(ctx context.Context, layers []volumearchive.Layer) error {
+	u.changed.Store(true)
+	absent, result, err := volumearchive.ReplaceFolders(ctx, u.Order.Dir, u.Order.Folders, layers...)
+	u.ownersLost = result.OwnersLost > 0
+	if len(absent) > 0 {
+		u.note = "these directories are not in the backup, and are unchanged: " + strings.Join(absent, ", ")
+	}
 	return err
 }
 
@@ -73,6 +90,7 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 		return err
 	}
 	u.volume.Amended, u.volume.WholeDataSize = p.Amended(), p.Weight()
+	u.recordFootprint(p)
 	if u.volume.Difference || !tracks || o.Index == nil {
 		return nil
 	}
@@ -107,6 +125,10 @@ func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volumearchive.Packe
 // passes copies as much as possible while the volume is in use, and the rest during the pause.
 func (u *Mover) passes(ctx context.Context, b bucket, p *volumearchive.Packer, w io.Writer, tracks bool) error {
 	o, needs := u.Order.Passes, Untracked
+	rounds := maxRounds
+	if !tracks { // Each pass would copy the whole volume.
+		rounds = 1
+	}
 	if tracks && (o.Ahead || o.Signal != "") {
 		began := time.Now()
 		_, err := p.Pass(ctx, w, volumearchive.Live)
@@ -121,9 +143,10 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volumearchive.Packer, w
 			return err
 		}
 		if said == Frozen {
-			if done, err := whileFrozen(ctx, p, w); done || err != nil {
+			if done, err := untilUnchanged(ctx, p, w, volumearchive.Frozen, rounds); done || err != nil {
 				return err
 			}
+			rounds = 1 // Further rounds would only extend the pause.
 		}
 		needs = Restless
 	}
@@ -132,15 +155,16 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volumearchive.Packer, w
 			return err
 		}
 	}
-	_, err := p.Pass(ctx, w, volumearchive.AtRest)
+	consistent, err := untilUnchanged(ctx, p, w, volumearchive.Unverified, rounds)
+	u.volume.FilesChanged = !consistent
 	return err
 }
 
-// whileFrozen copies a frozen volume, and reports whether the archive is consistent with a single point in time. It may not be, because
+// untilUnchanged copies a paused volume, and reports whether the archive is consistent with a single point in time. It may not be, because
 // some processes cannot be frozen.
-func whileFrozen(ctx context.Context, p *volumearchive.Packer, w io.Writer) (bool, error) {
-	for range maxRounds {
-		changed, err := p.Pass(ctx, w, volumearchive.Frozen)
+func untilUnchanged(ctx context.Context, p *volumearchive.Packer, w io.Writer, mode volumearchive.Mode, rounds int) (bool, error) {
+	for range rounds {
+		changed, err := p.Pass(ctx, w, mode)
 		if changed == 0 || err != nil {
 			return true, err
 		}

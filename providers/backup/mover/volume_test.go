@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -182,25 +181,43 @@ func TestAnUnfrozenWriterCannotMakeABundleInconsistent(t *testing.T) {
 	}
 }
 
-// testdata/released was written by release c53b7c0, with keys that protect nothing else.
-func TestABundleOfTheLastReleaseIsRestored(t *testing.T) {
-	d, files, entries := bundles.New(t), os.DirFS("testdata/released"), map[string][]byte{}
-	for _, entry := range must(fs.ReadDir(files, "keys")) {
-		entries[entry.Name()] = must(fs.ReadFile(files, "keys/"+entry.Name()))
+func TestTheLastPassReportsWhetherFilesChanged(t *testing.T) {
+	for name, busy := range map[string]bool{"idle": false, "busy": true} {
+		t.Run(name, func(t *testing.T) {
+			d, dir := bundles.New(t), t.TempDir()
+			sh(t, dir, "echo kept >file")
+			ctx, stop := context.WithTimeout(t.Context(), timeout.Call)
+			var writer sync.WaitGroup
+			defer writer.Wait()
+			defer stop()
+			writer.Go(func() {
+				for n := 0; busy && ctx.Err() == nil; n++ { // The file also shrinks.
+					check(os.WriteFile(filepath.Join(dir, "log"), make([]byte, n%5000), 0o600))
+				}
+			})
+			o := volumeOrder(dir)
+			o.Passes = &mover.Passes{}
+			// On a busy machine, the writer may be suspended for a whole pass. The copy is then consistent.
+			for changed := !busy; changed != busy && ctx.Err() == nil; {
+				b := must(d.Dump(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+					report := (&mover.Mover{Order: o}).Run(ctx)
+					changed = report.Volume.FilesChanged
+					return report
+				}, o))
+				if have := sh(t, restored(t, d, b), "cat file"); have != "kept\n" || changed && !busy {
+					t.Fatalf("the bundle has %q, and files changed: %t", have, changed)
+				}
+			}
+			if ctx.Err() != nil {
+				t.Error("no copy reports the changes")
+			}
+		})
 	}
-	check(fs.WalkDir(files, "acme", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		content := must(fs.ReadFile(files, name))
-		return d.Bucket.Put(t.Context(), name, bytes.NewReader(content), int64(len(content)))
-	}))
-	b := must(bundle.Open(t.Context(), d.Bucket, must(bundle.ParseKeys(entries)), must(bundle.List(t.Context(), d.Bucket, "acme"))[0].ID))
-	check(b.Verify(t.Context()))
-	if got, want := sh(t, restored(t, d, b), listing), string(must(fs.ReadFile(files, "listing"))); got != want {
-		t.Errorf("got\n%s\nwant\n%s", got, want)
-	}
-	// A bundle that uses no new feature must keep format 1, so that release c53b7c0 can still read it.
+}
+
+// Each bundle has the lowest format that can hold it, so that it still opens after a rollback.
+func TestAFullCopyAtRestHasTheFirstFormat(t *testing.T) {
+	d := bundles.New(t)
 	if plain := must(d.Dump(t.Context(), bundles.InProcess(), volumeOrder(t.TempDir()))); plain.SchemaVersion != 1 {
 		t.Errorf("a full copy at rest has format %d", plain.SchemaVersion)
 	}

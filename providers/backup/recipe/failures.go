@@ -28,6 +28,8 @@ var (
 type failures struct {
 	parts []string
 	first string
+	// full is true if any statement has failed because the volume is full.
+	full bool
 }
 
 // load runs a database client that continues after failed statements, and records those statements. part describes what the client
@@ -40,6 +42,7 @@ func (f *failures) load(ctx context.Context, t Target, part string, script io.Re
 	if log.count == 0 {
 		return false, err
 	}
+	f.full = f.full || log.full
 	summary := fmt.Sprintf("in %s, %d statements failed", part, log.count)
 	if len(log.commands) > 0 {
 		summary += " (" + t.redact(strings.Join(log.commands, ", ")) + ")"
@@ -60,12 +63,16 @@ func (f *failures) String() string {
 	return strings.Join(f.parts, "; ") + "; the first error was " + f.first
 }
 
-// err returns [ErrIncomplete] with the list of failures, or nil if there are none.
+// err returns [ErrIncomplete] with the list of failures, or nil if there are none. If the volume is full, it returns errNoSpace instead.
 func (f *failures) err() error {
-	if len(f.parts) == 0 {
+	switch {
+	case len(f.parts) == 0:
 		return nil
+	case f.full:
+		return fmt.Errorf("%w: %s", errNoSpace, f)
+	default:
+		return fmt.Errorf("%w: %s", ErrIncomplete, f)
 	}
-	return fmt.Errorf("%w: %s", ErrIncomplete, f)
 }
 
 // exited reports whether an error is a command's own failure, and not a damaged input or an interruption.
@@ -78,6 +85,7 @@ func exited(err error) bool {
 type statementLog struct {
 	line     []byte
 	count    int
+	full     bool
 	commands []string
 }
 
@@ -95,6 +103,7 @@ func (l *statementLog) Write(b []byte) (int, error) {
 func (l *statementLog) endLine() {
 	if statementError.Match(l.line) {
 		l.count++
+		l.full = l.full || noSpace.Match(l.line)
 	}
 	if match := failedCommand.FindSubmatch(l.line); match != nil && len(l.commands) < maxNamed {
 		l.commands = slices.Compact(append(l.commands, string(bytes.TrimSpace(match[1]))))

@@ -131,6 +131,7 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return err
 	}
+	m = m.withoutBinaryLog(ctx)
 	if err := m.empty(ctx, dropAccount); err != nil {
 		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}
@@ -208,7 +209,7 @@ func (m mariaDB) loadTables(ctx context.Context, databases *sqlScript) error {
 }
 
 func (m mariaDB) Check(ctx context.Context) error {
-	reads, err := m.texts(ctx, "CONCAT('SELECT 1 FROM `', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '` LIMIT 1')",
+	reads, err := m.texts(ctx, "CONCAT('SELECT 1 FROM ', "+tableName+", ' LIMIT 1')",
 		"information_schema.tables WHERE table_type = 'BASE TABLE' AND table_schema <> 'performance_schema'")
 	if err != nil {
 		return err

@@ -114,6 +114,7 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return err
 	}
+	m.mariaDB = m.withoutBinaryLog(ctx)
 	if err := m.empty(ctx, "CONCAT('DROP USER ', "+account+")"); err != nil {
 		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}

@@ -200,6 +200,9 @@ func (p *postgres) loadAll(ctx context.Context, names []string, dump *sections) 
 		}
 	}
 	stop()
+	if p.failed.full { // The option errors: skip must not accept the rows that are missing.
+		return p.failed.err()
+	}
 	if len(loaded) == 0 {
 		return fmt.Errorf("the old databases were dropped, and none could be restored: %s", &p.failed)
 	}

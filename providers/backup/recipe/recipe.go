@@ -26,6 +26,9 @@ var ErrDamaged = errors.New("the server's data is damaged")
 // ErrUnfit indicates that the component's version cannot restore a dump. No data has been changed.
 var ErrUnfit = errors.New("the dump is incompatible")
 
+// ErrInexact indicates that a server works, but that its dump would not have all of its data.
+var ErrInexact = errors.New("the dump would be inexact")
+
 // ErrIncomplete indicates that a restore has loaded all of a dump, except for the statements that the error lists.
 var ErrIncomplete = errors.New("the dump was loaded with errors")
 

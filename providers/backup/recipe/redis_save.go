@@ -2,12 +2,16 @@ package recipe
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"time"
 )
 
+var errUnsaved = errors.New("the server cannot save the restored keys, so its next restart would discard them: enlarge its volume, or make it writable")
+
 // save makes a server that persists its data write a snapshot. By default, the next snapshot may be an hour away, so a power failure would
-// undo a restore that is recorded as complete. A server that refuses the command keeps its own schedule.
+// undo a restore that is recorded as complete. A server that forbids the command keeps its own schedule, but a failed write
+// is an error.
 func (c *redisConn) save(ctx context.Context) error {
 	if saves, err := c.saves(); !saves {
 		return err
@@ -24,6 +28,9 @@ func (c *redisConn) save(ctx context.Context) error {
 		}
 		if !strings.Contains(info, "\nrdb_bgsave_in_progress:1") {
 			_, err = c.call("SAVE")
+			if errors.Is(err, refusalError("ERR")) { // Only a failed write has a reply without a cause.
+				return errUnsaved
+			}
 			return unlessRefused(err)
 		}
 		select {

@@ -3,6 +3,7 @@ package recipe
 import (
 	"bufio"
 	"cmp"
+	"errors"
 	"net"
 	"strings"
 	"testing"
@@ -53,6 +54,15 @@ func TestAPersistentRedisWithSearchIndexesIsNotDumped(t *testing.T) {
 		err := redis{target: Target{Host: answering(t, tc.replies)}}.MayDump(t.Context())
 		if (err != nil) != tc.refused || tc.refused && !strings.Contains(err.Error(), `search index "products"`) {
 			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestOnlyAFailedWriteOfTheRestoredKeysIsAnError(t *testing.T) {
+	for reply, want := range map[string]error{"+OK\r\n": nil, "-NOPERM no\r\n": nil, "-ERR unknown command\r\n": nil, "-ERR\r\n": errUnsaved} {
+		server := redis{target: Target{Host: answering(t, map[string]string{"SAVE": reply, "INFO persistence": "$2\r\nok\r\n"})}}
+		if err := server.with(t.Context(), func(c *redisConn) error { return c.save(t.Context()) }); !errors.Is(err, want) {
+			t.Errorf("%q: got %v, want %v", reply, err, want)
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -20,9 +19,6 @@ var accountKind = kindOf("runtime", v1alpha1.AccountKind)
 // names. No old credential works with them, because the credential may have been revoked since the kit was written.
 func (k *Kit) collectAccounts(ctx context.Context, c Cluster) error {
 	list, err := c.in(accountKind, "").List(ctx, metav1.ListOptions{})
-	if kerrors.IsNotFound(err) {
-		return nil // Platforms before v0.5.0 have no Accounts.
-	}
 	if err != nil {
 		return fmt.Errorf("cannot list Accounts for the kit: %w", err)
 	}
@@ -55,7 +51,6 @@ func (r Recovery) createAccounts(ctx context.Context, k *Kit) (failures []error)
 		o := &unstructured.Unstructured{Object: map[string]any{"spec": fields}}
 		o.SetGroupVersionKind(accountKind)
 		o.SetName(names.Account(spec.User))
-		credentialcheck.RequireEpoch(o)
 		outcome, err := r.create(ctx, o)
 		switch {
 		case err != nil:

@@ -34,6 +34,7 @@ func TestAKitReservesNamesAndHasNoCredentials(t *testing.T) {
 		t.Errorf("the kit has a credential: %s", text)
 	}
 	kit.Items = append(kit.Items, parse(withAccounts)[3]) // A kit of v0.5.0 has the ticket key.
+	kit = must(throughAFile(kit))
 	var said []string
 	r := Recovery{Client: cluster("[]"), Say: func(line string) { said = append(said, line) }}
 	must(0, r.Run(t.Context(), kit))
@@ -49,7 +50,7 @@ func TestAKitReservesNamesAndHasNoCredentials(t *testing.T) {
 	if ci, jane := recovered("login:ci"), recovered("login:jane"); !credentialcheck.IsVoid(ci) || jane.Spec.Provider.Subject != "1" {
 		t.Errorf("the Accounts are %+v and %+v", ci.Spec, jane.Spec)
 	}
-	if credentialcheck.InUse(recovered("login:jane"), time.Now()) {
-		t.Error("a recovered Account is in use before its user has signed in")
+	if jane := recovered("login:jane"); len(credentialcheck.Sessions(jane, time.Now())) > 0 || credentialcheck.Accepts(jane, "", time.Now()) {
+		t.Errorf("a recovered Account accepts old credentials: %+v", jane.Status)
 	}
 }

@@ -95,8 +95,8 @@ func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	var items []*unstructured.Unstructured
 	for _, kind := range kindsIn(namespace) {
 		list, err := c.in(kind, namespace).List(ctx, metav1.ListOptions{})
-		if (namespace == "" || kind.Kind == dayKind) && kerrors.IsNotFound(err) {
-			continue // A provider may not be installed, and an older platform has no UsageDays.
+		if namespace == "" && kerrors.IsNotFound(err) {
+			continue // A provider may not be installed.
 		}
 		if err != nil {
 			return fmt.Errorf("cannot list %ss for the kit: %w", kind.Kind, err)
@@ -124,7 +124,7 @@ func derived(o *unstructured.Unstructured) bool {
 		return strings.Contains(owner.APIVersion, "steading.dev/") && owner.Kind != "Cluster"
 	})
 	return owned || o.GetAPIVersion() == "v1" && (o.GetName() == "kube-root-ca.crt" ||
-		slices.Contains([]string{names.OrderType, string(corev1.SecretTypeServiceAccountToken), "helm.sh/release.v1"}, text(o, "type")))
+		slices.Contains([]string{names.OrderType, names.ReferenceCopyType, string(corev1.SecretTypeServiceAccountToken), "helm.sh/release.v1"}, text(o, "type")))
 }
 
 // transient matches the annotations that must not be copied to the recreated object.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"filippo.io/age"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -63,6 +64,7 @@ func Read(r io.Reader, identities []age.Identity) (*Kit, error) {
 			return nil, fmt.Errorf("item %d of the kit has a kind or namespace that is not allowed in a recovery kit", i+1)
 		}
 	}
+	k.Items = slices.DeleteFunc(k.Items, isLoginKey) // Kits of v0.5.0 contain the ticket key.
 	return k, nil
 }
 

@@ -52,7 +52,7 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !ready[namespace] || isLoginKey(item) { // Skip the ticket key, which kits of v0.5.0 contain.
+		if !ready[namespace] {
 			continue
 		}
 		if item.GroupVersionKind() == secretKind && namespace == names.SystemNamespace && item.GetName() == keys {

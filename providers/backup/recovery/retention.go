@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -13,12 +14,15 @@ import (
 	"github.com/steading-dev/steading/internal/retention"
 )
 
-// Readers returns the restores and clones of all tenants that still need a backup.
-func (c Cluster) Readers(ctx context.Context) ([]retention.Reader, error) {
-	restores, origins := &v1alpha1.TenantRestoreList{}, &v1alpha1.OriginList{}
-	err := c.listInto(ctx, v1alpha1.TenantRestoreKind, metav1.NamespaceAll, restores)
-	err = cmp.Or(err, c.listInto(ctx, v1alpha1.OriginKind, names.SystemNamespace, origins))
-	return retention.ReadersOf(restores.Items, origins.Items), err
+// RetentionState returns the TenantExports, restores and clones of all tenants, as far as they can be read.
+func (c Cluster) RetentionState(ctx context.Context, now time.Time) (*retention.State, error) {
+	exports, restores, origins := &v1alpha1.TenantExportList{}, &v1alpha1.TenantRestoreList{}, &v1alpha1.OriginList{}
+	err := cmp.Or(
+		c.listInto(ctx, v1alpha1.TenantRestoreKind, metav1.NamespaceAll, restores),
+		c.listInto(ctx, v1alpha1.OriginKind, names.SystemNamespace, origins),
+		c.listInto(ctx, v1alpha1.TenantExportKind, metav1.NamespaceAll, exports),
+	)
+	return retention.ForOperator(now, exports.Items, restores.Items, origins.Items), err
 }
 
 // Records returns the backups in the TenantExports of all tenants.

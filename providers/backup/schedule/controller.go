@@ -5,7 +5,6 @@ package schedule
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -20,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/integrity"
@@ -41,7 +41,15 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs,
 			}))),
 			framework.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *steading.Environment) bool {
 				return before.Generation != now.Generation || before.Status.Power != now.Status.Power ||
-					before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason
+					before.Status.DefaultBackupsSkipped != now.Status.DefaultBackupsSkipped ||
+					before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason ||
+					before.Status.GetCondition(steading.ConditionDataKept).Reason != now.Status.GetCondition(steading.ConditionDataKept).Reason
+			}))),
+			framework.Watch(mgr, &v1alpha1.Origin{}, framework.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *v1alpha1.Origin) bool {
+				return now.Status.AtProvider.Phase.Final() && !before.Status.AtProvider.Phase.Final()
+			}))),
+			framework.Watch(mgr, &v1alpha1.TenantRestore{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *v1alpha1.TenantRestore) bool {
+				return now.Status.Phase.Final() && !before.Status.Phase.Final()
 			}))),
 		},
 	}.Setup(mgr, o)
@@ -62,6 +70,7 @@ type external struct {
 	catalogs *catalog.Catalogs
 	store    *storespace.Monitor
 
+	tenant  retention.Tenant
 	catalog *catalog.Catalog
 	exports []v1alpha1.TenantExport
 	// deciding lists the bundles on which it depends that retention deletes an export. It is empty if retention deletes none.
@@ -82,6 +91,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 	}
 	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // Skip builders: they hold only caches.
 	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
+	if err := e.applyDefaults(ctx, mg); err != nil {
+		return framework.Unknown, err
+	}
 	e.exports = exports.Items
 	again := e.o.Poll.Ready
 	if err := e.open(ctx, tenant); err != nil {
@@ -90,22 +102,42 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (fr
 	}
 	p.decide(slices.DeleteFunc(slices.Clone(claims.Items), func(c steading.Environment) bool { return mg.Status.AtProvider.IsScratch(c.Name) }), recordsOf(e.exports))
 	p.rehearse(&mg.Status.AtProvider, claims.Items)
-	// This decision uses only the TenantExports. Apply decides again with the restores, the clones and the bucket.
-	state := &retention.State{Now: p.now, TenantUID: mg.Spec.ForProvider.Identity.UID, Backups: retention.BackupsOf(e.exports)}
+	// This decision trusts the TenantExports. Apply decides again with the bucket.
+	e.tenant = retention.Tenant{Name: tenant, UID: mg.Spec.ForProvider.Identity.UID, NoOwnSchedule: !backupdefaults.HasOwnSchedule(&p.settings)}
+	state, err := catalog.RetentionState(ctx, e.client, e.tenant, e.exports, p.now)
+	if err != nil {
+		return framework.Unknown, err
+	}
 	candidates, shrunk := unselected(p.settings, state)
 	gone := state.Decide(retention.Rotation, candidates).Delete
 	e.deciding = decidingBundles(state, gone)
-	reported := p.reportShrunk(claims.Items, state, shrunk)
+	reported := p.reportLosses(claims.Items, state, shrunk)
 	p.warnOfSpace(e.store.Warning(ctx, tenant))
+	nextDelay := p.reportDelays(state, candidates)
 	p.report(mg)
 	p.measure(tenant, reported)
-	for _, next := range []time.Time{p.next, p.nextRehearsal} {
+	for _, next := range []time.Time{p.next, p.nextRehearsal, nextDelay} {
 		if !next.IsZero() {
 			again = min(again, next.Sub(p.now))
 		}
 	}
 	e.RequeueAfter(again)
 	return framework.CurrentIf(len(p.due)+len(gone) == 0), nil
+}
+
+// applyDefaults records when the defaults began to apply, and starts the default schedule then, so that no earlier night counts as missed.
+// Without backup storage, there is no default schedule.
+func (e *external) applyDefaults(ctx context.Context, mg *v1alpha1.BackupSchedule) error {
+	p, seen := &e.plan, &mg.Status.AtProvider
+	if err := e.client.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, &v1alpha1.ClusterProviderConfig{}); err != nil {
+		p.settings.Schedule = cmp.Or(p.settings.Schedule, steading.NoBackupSchedule)
+		return errors.Wrap(client.IgnoreNotFound(err), "cannot determine whether the platform has backup storage")
+	}
+	seen.DefaultsSince = cmp.Or(seen.DefaultsSince, framework.Now(e.o.Clock))
+	if p.settings.Schedule == "" {
+		p.since = seen.DefaultsSince.Time
+	}
+	return nil
 }
 
 func (e *external) open(ctx context.Context, tenant string) error {
@@ -130,14 +162,11 @@ func (p *plan) report(mg *v1alpha1.BackupSchedule) {
 		status.LastSuccess, status.Verified, status.Size = p.stalest.StartedAt, p.stalest.VerifiedAt, catalog.Size(p.size)
 	}
 	mg.Status.AtProvider.BackupStatus = status
-	switch len(p.problems) {
-	case 0:
+	if len(p.problems) == 0 {
 		framework.MarkReady(mg)
-	case 1:
-		framework.MarkNotReady(mg, p.problems[0].reason, p.problems[0].message)
-	default:
-		framework.MarkNotReady(mg, p.problems[0].reason, fmt.Sprintf("%s (the first of %d problems)", p.problems[0].message, len(p.problems)))
+		return
 	}
+	framework.MarkNotReady(mg, p.problems[0].reason, p.describeProblems())
 }
 
 // Apply creates the exports that are due, and deletes the expired exports and their bundles.
@@ -166,7 +195,7 @@ func (e *external) expire(ctx context.Context) error {
 	if err := integrity.Exports(ctx, e.client, e.catalog, e.exports, e.deciding...); err != nil {
 		return err
 	}
-	state, err := e.catalog.RetentionState(ctx, e.exports, e.plan.now)
+	state, err := catalog.RetentionState(ctx, e.client, e.tenant, e.exports, e.plan.now)
 	if err != nil {
 		return err
 	}

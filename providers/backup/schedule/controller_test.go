@@ -154,7 +154,7 @@ func TestTheTenantsScheduleObeysFiles(t *testing.T) {
 	if x := w.night(); !x.Spec.Files || !framework.IsReady(w.mg) {
 		t.Errorf("the TenantExport has %+v, and the schedule has %+v", x.Spec, w.mg.Status)
 	}
-	if err := whyIgnored(*dev, nil); err != nil {
+	if err := whyIgnored(*dev, &v1alpha1.BackupSchedule{}); err != nil {
 		t.Errorf("an environment without a schedule gets the warning %q", err)
 	}
 }

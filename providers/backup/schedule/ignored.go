@@ -25,12 +25,13 @@ import (
 func SetupWarnings(mgr manager.Manager, o framework.Options) error {
 	c := mgr.GetClient()
 	warn := func(ctx context.Context, req reconcile.Request) (result reconcile.Result, _ error) {
-		tenant, claims := &steading.Tenant{}, &steading.EnvironmentList{}
-		if err := cmp.Or(c.Get(ctx, req.NamespacedName, tenant), c.List(ctx, claims, client.InNamespace(names.TenantNamespace(req.Name)))); err != nil {
-			return result, client.IgnoreNotFound(err)
+		schedule, claims := &v1alpha1.BackupSchedule{}, &steading.EnvironmentList{}
+		err := c.List(ctx, claims, client.InNamespace(names.TenantNamespace(req.Name)))
+		if err := cmp.Or(err, client.IgnoreNotFound(c.Get(ctx, req.NamespacedName, schedule))); err != nil {
+			return result, err
 		}
 		for _, e := range claims.Items {
-			if why := whyIgnored(e, tenant.Spec.Backup); why != nil {
+			if why := whyIgnored(e, schedule); why != nil {
 				claim := framework.EnvironmentClaim(runtimev1.ClaimReference{Namespace: e.Namespace, Name: e.Name})
 				o.Claims.Event(ctx, claim, event.Warning(event.Reason(steading.ReasonScheduleRefused), why))
 				result.RequeueAfter = o.Poll.Ready // Record the event again later, because events expire.
@@ -47,14 +48,15 @@ func SetupWarnings(mgr manager.Manager, o framework.Options) error {
 	}}.Setup(mgr, o)
 }
 
-func whyIgnored(e steading.Environment, settings *steading.TenantBackup) error {
+// whyIgnored returns why an Environment's own schedule does not run, or nil. schedule is an empty object if the tenant has none.
+func whyIgnored(e steading.Environment, schedule *v1alpha1.BackupSchedule) error {
 	if e.Spec.Backup.GetSchedule() == "" {
 		return nil
 	}
-	if settings == nil {
-		return errors.New("spec.backup.schedule is ignored, and no backups are taken: ask an operator to set spec.backup of the Tenant")
+	if schedule.Name == "" {
+		return errors.New("spec.backup.schedule is ignored, and no backups are taken: ask an operator to set up backup storage")
 	}
-	if p := (plan{settings: *settings}); p.ownSchedule(e) == nil {
+	if p := (plan{settings: schedule.Spec.ForProvider.Settings}); p.ownSchedule(e) == nil {
 		return errors.New(p.problems[0].message)
 	}
 	return nil

@@ -25,7 +25,7 @@ var (
 		Name: "steading_backup_failing_environments", Help: "Environments whose last scheduled export failed or was missed.",
 	}, byTenant)
 	shrunkEnvironments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "steading_backup_shrunk_environments", Help: "Existing environments whose backups have shrunk by half, which suspends the expiry of the earlier backups.",
+		Name: "steading_backup_shrunk_environments", Help: "Existing environments whose backups have shrunk by half or have an emptied store, which delays the expiry of earlier backups.",
 	}, byTenant)
 	rehearsalFailed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_backup_rehearsal_failed", Help: "1 if the last restore into a scratch environment failed.",

@@ -13,18 +13,17 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/backupdefaults"
 	"github.com/steading-dev/steading/internal/clockskew"
+	"github.com/steading-dev/steading/internal/disposable"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/internal/datastores"
-	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A record is one environment's entry in the status of a TenantExport.
@@ -67,8 +66,6 @@ type plan struct {
 	next     time.Time
 	problems []problem
 	failing  int
-	// alsoNearlyFull is true if the first problem's message also has the warning about the store.
-	alsoNearlyFull bool
 	// newest holds the newest bundle of each environment, sorted by name. stalest is the oldest of those bundles, and size is their total
 	// size.
 	newest  []record
@@ -84,10 +81,11 @@ type plan struct {
 func (p *plan) decide(claims []steading.Environment, records []record) {
 	p.due = map[string]dueBackup{}
 	var common *policy.Schedule
-	if parsed, err := policy.ParseSchedule(cmp.Or(p.settings.Schedule, "@daily"), p.settings.TimeZone); err != nil {
+	cron := backupdefaults.Schedule(&p.settings)
+	if parsed, err := policy.ParseSchedule(cmp.Or(cron, "@daily"), p.settings.TimeZone); err != nil {
 		p.problem(steading.ReasonScheduleRefused, "spec.backup: %v", err)
 		p.failing = len(claims)
-	} else if p.settings.Schedule != "" {
+	} else if cron != "" {
 		common = parsed
 	}
 	byName := map[string][]record{}
@@ -98,7 +96,7 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 	scheduled := common != nil
 	for _, c := range claims {
 		s := p.ownSchedule(c)
-		if s == nil && !p.skips(c) {
+		if s == nil && !p.skips(&c) {
 			s = common
 		}
 		if meta.WasDeleted(&c) {
@@ -109,29 +107,14 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 		}
 	}
 	if !scheduled && len(p.problems) == 0 {
-		p.problem(steading.ReasonNoSchedule, "nothing is backed up: set spec.backup.schedule on the Tenant, or on its Environments")
+		p.problem(steading.ReasonNoSchedule, "no backups are scheduled: the Tenant's spec.backup.schedule is none, and no Environment sets its own")
 	}
 }
 
-// skips reports whether the tenant's schedule does not apply to an environment, because the environment is a preview or belongs to a coding
-// agent.
-func (p *plan) skips(c steading.Environment) bool {
-	return p.settings.KeepObsolete != "" && framework.IsDisposable(&c)
-}
-
-// reportShrunk reports the drops in size that concern existing environments, and returns the number of those environments.
-func (p *plan) reportShrunk(claims []steading.Environment, s *retention.State, shrunk []record) int {
-	reported := map[string]bool{}
-	for _, r := range shrunk {
-		uid := s.Owner(r.Backup)
-		if reported[r.Name] || !slices.ContainsFunc(claims, func(c steading.Environment) bool { return c.UID == uid && catalog.Exists(&c) }) {
-			continue
-		}
-		reported[r.Name] = true
-		p.problemOf(r.Name, steading.ReasonBundleShrunk, "the backups of environment %s have shrunk by half, so the earlier backups do not expire; if no data was lost, run kubectl annotate tenantexport %s -n %s %s=true",
-			r.Name, r.Export.Name, r.Export.Namespace, names.AnnotationSizeAccepted)
-	}
-	return len(reported)
+// skips reports whether the tenant's schedule does not apply to an environment. An explicit schedule includes the clusters that cannot
+// reach the store, so that their failed backups are reported.
+func (p *plan) skips(c *steading.Environment) bool {
+	return disposable.Is(c) || p.settings.Schedule == "" && c.Status.DefaultBackupsSkipped != ""
 }
 
 func (p *plan) problem(reason xpv2.ConditionReason, format string, args ...any) {
@@ -175,7 +158,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 	misdated := newest(func(r record) bool { return r.hasFiles() && clockskew.InFuture(r.Began(), p.now) })
 	if misdated != nil {
-		defer p.reportMisdated(*misdated) // A failure of the last backup is more urgent, and only the first problem is shown.
+		defer p.reportMisdated(*misdated) // A failure of the last backup is more urgent, and the first problem sets the reason.
 	}
 	records = slices.DeleteFunc(records, func(r record) bool { return clockskew.InFuture(r.Began(), p.now) })
 	scheduled := newest(func(r record) bool { return r.Scheduled })
@@ -246,9 +229,11 @@ func (r record) flaw() string {
 	return ptr.Deref(r.defect(), runtimev1.Omission{}).Reason
 }
 
-// hasDumps reports whether the bundle's databases were dumped. It is false if a locked database was copied as files, because the next
+// hasDumps reports whether the bundle's databases were dumped. It is false if a database had to be copied as files, because the next
 // bundle with that database's dump would appear to have shrunk.
 func (r record) hasDumps() bool {
-	locked := slices.ContainsFunc(r.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason == mover.DatabaseLocked })
-	return !locked && slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
+	asFiles := slices.ContainsFunc(r.NotIncluded, func(o runtimev1.Omission) bool {
+		return o.Reason == mover.DatabaseLocked || o.Reason == mover.DumpInexact
+	})
+	return !asFiles && slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != datastores.Volume })
 }

@@ -128,7 +128,7 @@ func TestIncompleteCoverageIsNotReportedAsHealthy(t *testing.T) {
 		"a lost bundle":     {own, nightly(2, rejected("BundleNotFound")), steading.ReasonExportFailed},
 		"a broken database": {own, nightly(2, cold), steading.ReasonServerBroken},
 	} {
-		p := plan{since: at(1, 3), now: at(2, 3), settings: steading.TenantBackup{Window: "4h", MinInterval: "12h"}}
+		p := plan{since: at(1, 3), now: at(2, 3), settings: steading.TenantBackup{Schedule: steading.NoBackupSchedule, Window: "4h", MinInterval: "12h"}}
 		if p.decide([]steading.Environment{tc.claim}, recordsOf(exports{tc.last})); cmp.Or(p.problems...).reason != tc.problem {
 			t.Errorf("%s: %v, want %q", name, p.problems, tc.problem)
 		}
@@ -146,6 +146,9 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 	}
 	ownKey := func(e *v1alpha1.EnvironmentExport) { e.Encryption = &v1alpha1.Encryption{Recipients: []string{"age1"}} }
 	adopted := func(e *v1alpha1.EnvironmentExport) { e.Obsolescence = &v1alpha1.Obsolescence{TenantUID: "another"} }
+	live := func(e *v1alpha1.EnvironmentExport) {
+		e.NotIncluded = []runtimev1.Omission{{Name: "consistent copy", Reason: v1alpha1.OmissionFilesChanged}}
+	}
 	accepted := nightly(2, small)
 	accepted.Annotations = map[string]string{names.AnnotationSizeAccepted: "true"}
 	for name, tc := range map[string]struct {
@@ -161,6 +164,7 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 		"old failures, and never the last good": {exports: exports{nightly(1), nightly(2, failed), nightly(3, failed), nightly(4, failed), nightly(5, failed)}, gone: "2"},
 		"no good one for one whose hook failed": {exports: exports{nightly(1), nightly(2, hookFailed), nightly(3, hookFailed)}, gone: "2"},
 		"no good one for one without a volume":  {exports: exports{nightly(1), nightly(2, partial), nightly(3, partial)}, gone: "2"},
+		"no consistent one for a live copy":     {exports: exports{nightly(1), nightly(2), nightly(3, live), nightly(4, live)}, gone: "3 1"},
 		"nor one whose hook failed":             {exports: exports{nightly(1, hookFailed), nightly(2, partial)}},
 		"no good one for lost ones":             {exports: exports{nightly(1), nightly(2, lost), nightly(3, lost), nightly(4, lost), nightly(5, lost)}, gone: "2"},
 		"not the base of an unlisted one":       {exports: exports{nightly(1), nightly(2, since("1"), unlisted), nightly(3)}},
@@ -174,12 +178,13 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 		"nor one that is needed by hand":        {exports: exports{nightly(1), nightly(2, since("1"), byHand), nightly(3)}},
 		"nor one that is about to be needed":    {exports: exports{nightly(1), nightly(2), nightly(3, since("1"), running)}},
 		"nor the base of a base":                {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("2"))}},
-		"but a base after its differences":      {exports: exports{nightly(1), nightly(2, since("1")), nightly(3)}, gone: "2 1"},
+		"but a base after its differences":      {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since(""))}, gone: "2 1"},
 		"a dump may be smaller than a volume":   {exports: exports{nightly(1), nightly(2, small, dumped), nightly(3, small, dumped)}, gone: "2"},
 		"or than a locked database's files":     {exports: exports{nightly(1, small, dumped), nightly(2, dumped, locked), nightly(3, small, dumped)}, gone: "1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			state := &retention.State{Now: at(20, 0), Backups: retention.BackupsOf(tc.exports)}
+			state := retention.ForController(at(20, 0), retention.Tenant{}, tc.exports, retention.DependentsOf(nil, nil, nil, nil))
+			state.RecordLosses(0)
 			candidates, shrunk := unselected(steading.TenantBackup{Keep: &steading.Retention{Last: 1}}, state)
 			var have []string
 			for _, r := range state.Decide(retention.Rotation, candidates).Delete {
@@ -189,5 +194,17 @@ func TestRetentionSelectsTheExportsThatExpire(t *testing.T) {
 				t.Errorf("%q expire, %d have shrunk; want %q, %t", have, len(shrunk), tc.gone, tc.shrunk)
 			}
 		})
+	}
+}
+
+func TestOnlyTheDefaultScheduleSkipsAClusterThatCannotReachTheStore(t *testing.T) {
+	remote := steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}
+	remote.Status = steading.EnvironmentStatus{Power: steading.PowerRunning, DefaultBackupsSkipped: steading.SkippedStoreUnreachable}
+	for schedule, want := range map[string]int{"": 0, "0 3 * * *": 1} {
+		p := plan{since: at(1, 4), now: at(2, 3), settings: steading.TenantBackup{Schedule: schedule, Window: "4h"}}
+		p.decide([]steading.Environment{remote}, nil)
+		if len(p.due) != want || len(p.problems) > 0 {
+			t.Errorf("with the schedule %q, %v is due, and the problems are %v", schedule, p.due, p.problems)
+		}
 	}
 }

@@ -17,7 +17,7 @@ func TestSpaceWarningNeitherHidesAProblemNorIsHiddenByOne(t *testing.T) {
 	}{
 		"Neither": {"", "", xpv2.ReasonAvailable, ""},
 		"Warning": {"", "80% full", steading.ReasonStoreNearlyFull, "80% full"},
-		"Both":    {"failed", "80% full", steading.ReasonExportFailed, "failed; also, 80% full"},
+		"Both":    {"failed", "80% full", steading.ReasonExportFailed, "failed\n80% full"},
 	} {
 		p, mg := &plan{}, &v1alpha1.BackupSchedule{}
 		if tc.failure != "" {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,7 +21,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/catalog"
@@ -47,7 +45,6 @@ type Monitor struct {
 	Changes framework.Trigger
 
 	catalogs *catalog.Catalogs
-	claims   *framework.ClaimReporter
 	log      logging.Logger
 
 	// first guards the measurement that [Monitor.Warning] waits for.
@@ -59,7 +56,7 @@ type Monitor struct {
 
 // NewMonitor returns a Monitor that has not measured yet.
 func NewMonitor(o framework.Options, catalogs *catalog.Catalogs) *Monitor {
-	return &Monitor{catalogs: catalogs, claims: o.Claims, log: o.Log}
+	return &Monitor{catalogs: catalogs, log: o.Log}
 }
 
 // Setup adds the controller that repeats the measurement.
@@ -106,16 +103,6 @@ func (m *Monitor) Reconcile(ctx context.Context, req reconcile.Request) (reconci
 	if space != nil {
 		if err := m.publish(ctx, space.NearlyFull()); err != nil {
 			return errors.SilentlyRequeueOnConflict(reconcile.Result{}, err)
-		}
-	}
-	if space == nil || !space.NearlyFull() {
-		return reconcile.Result{RequeueAfter: interval}, nil
-	}
-	for _, t := range m.tenants(ctx) {
-		// A Tenant without spec.backup has no BackupSchedule that could report the warning in a condition.
-		if t.Spec.Backup == nil && space.Folders[t.Name] > 0 && usesStore(config, t.Name) {
-			claim := framework.TenantClaim(runtimev1.ClaimReference{Namespace: t.Namespace, Name: t.Name})
-			m.claims.Event(ctx, claim, event.Warning(event.Reason(steading.ReasonStoreNearlyFull), errors.New(warning)))
 		}
 	}
 	return reconcile.Result{RequeueAfter: interval}, nil

@@ -8,7 +8,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -24,18 +23,17 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
-// A world has a store of 1000 bytes. The tenant acme has no spec.backup, globex has one, and initech has its own bucket.
+// A world has a store of 1000 bytes. The tenants acme and globex use it, and initech has its own bucket.
 type world struct {
 	*testing.T
 	store   *s3memory.Bucket
 	monitor *Monitor
-	events  *record.FakeRecorder
 	queue   workqueue.TypedRateLimitingInterface[reconcile.Request]
 }
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	w := &world{T: t, store: s3memory.Start(t, nil), events: record.NewFakeRecorder(10)}
+	w := &world{T: t, store: s3memory.Start(t, nil)}
 	objects := backupdestination.Objects(t, w.store)
 	for _, o := range objects {
 		if config, ok := o.(*v1alpha1.ClusterProviderConfig); ok {
@@ -45,9 +43,8 @@ func newWorld(t *testing.T) *world {
 		}
 	}
 	globex := &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "globex"}}
-	globex.Spec.Backup = &steading.TenantBackup{}
 	api := apiserver.New(t, append(objects, globex)...)
-	o := framework.Options{Log: logging.NewNopLogger(), Claims: framework.NewClaimReporter(api, api, w.events)}
+	o := framework.Options{Log: logging.NewNopLogger()}
 	w.monitor = NewMonitor(o, &catalog.Catalogs{Client: api})
 	w.queue = workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	t.Cleanup(w.queue.ShutDown)
@@ -115,9 +112,6 @@ func TestTenantsOfTheStoreAreWarnedFromEightyPercent(t *testing.T) {
 		}
 		if got := w.monitor.Warning(t.Context(), "initech"); got != "" {
 			t.Errorf("a tenant with its own bucket got the warning %q", got)
-		}
-		if step.warned && !strings.Contains(<-w.events.Events, "StoreNearlyFull") || len(w.events.Events) > 0 {
-			t.Errorf("with %d bytes free: want an event only for the tenant without spec.backup, and only with the warning", step.free)
 		}
 	}
 }

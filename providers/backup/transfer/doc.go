@@ -13,9 +13,12 @@
 // The pods that copy the home volume, the services' volumes and up to three other data stores start before the environment is paused, so
 // that the pause does not include their startup. Each pod logs its stage, and waits for a signal object in the bucket before it continues.
 // The volumes are copied first, because copying the home volume may still require a stop. Package agent/freeze suspends the processes in
-// each pod, and a pod where that fails is stopped. After any other failure, the next attempt stops the workloads and copies everything.
+// each pod. If that fails, a known database with all its data on volumes is stopped. Any other workload keeps running, and the movers
+// report whether its files changed. Only a last backup may stop every workload. After a failure, the next attempt copies everything during
+// the pause.
 //
-// A restore fills the home volume and the services' volumes in parallel, with one pod each.
+// A restore fills the home volume and the services' volumes in parallel, with one pod each. A restore of one service or component stops
+// only the users of its data.
 //
 // # Hooks
 //

@@ -90,6 +90,15 @@ func TestDumpThatWaitsForALockEndsTheFreeze(t *testing.T) {
 	}
 }
 
+func TestADatabaseWithoutAnExactDumpIsCopiedAsFiles(t *testing.T) {
+	w := newWorld(t, &lostwrites.Line{})
+	w.runtime.fails["Ask postgres db/rows"] = mover.Report{Reason: mover.DumpInexact, Message: "it would round prices"}
+	e := w.export("first")
+	if !e.Good() || storesOf(e) != "volume devops/home, volume db/data" || len(e.NotIncluded) != 1 || !strings.Contains(e.NotIncluded[0].Message, "prices") {
+		t.Errorf("the backup is %+v", e)
+	}
+}
+
 func TestBackupAsFilesDumpsOnlyServersThatNeedIt(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.runtime.further = []runtimev1.FoundStore{{

@@ -28,7 +28,7 @@ func TestTheLiveCopyOfAServiceVolumeShowsItsProgress(t *testing.T) {
 
 func TestARestoreShowsTheSizeOfADumpAsItsTotal(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
-	want := "restoring postgres db/rows: 0.0Ki of " + catalog.Size(w.export("first").Stores[1].DataSize)
+	want := "restoring postgres db/rows: 1B of " + catalog.Size(w.export("first").Stores[1].DataSize)
 	w.runtime.progress = map[string]mover.Report{"Restore postgres db/rows": {DataSize: 1}}
 	restore := w.newRestore("back", "first")
 	w.until(restore, func() bool { return restore.Status.Message == want })

@@ -226,3 +226,20 @@ func TestARefreshOfOnlyTheHomeIsRejected(t *testing.T) {
 	status := w.refresh("refresh", func(s *v1alpha1.TenantRestoreSpec) { s.Component = names.RuntimeContainer })
 	w.want(status.Progress, v1alpha1.Failed, "only on the home", "no data was changed")
 }
+
+func TestARefreshWaitsForARequestedBackupOfItsSeed(t *testing.T) {
+	w := withMasking(t, nil)
+	request := func(name string, environments ...string) *v1alpha1.TenantExport {
+		x := &v1alpha1.TenantExport{ObjectMeta: inTenant(name), Spec: v1alpha1.TenantExportSpec{Environments: environments}}
+		w.must(w.api.Create(t.Context(), x))
+		return x
+	}
+	restore := w.newRefresh("refresh")
+	w.api.Clock.Step(time.Minute)
+	newest := request("newest", "main")
+	w.until(restore, func() bool { return strings.Contains(restore.Status.Message, "waiting for backup newest of main") })
+
+	request("queued-behind-the-refresh", "dev", "main")
+	w.must(w.api.Delete(t.Context(), newest))
+	w.until(restore, func() bool { return !strings.Contains(restore.Status.Message, "waiting for backup") })
+}

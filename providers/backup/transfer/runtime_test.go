@@ -26,6 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -44,11 +45,19 @@ type fakeRuntime struct {
 	// ran lists the finished steps, such as "Dump volume devops/home".
 	ran    []string
 	pauses int
+	// replaced lists the directories that the finished Restore steps were limited to.
+	replaced []string
+	// imageVolumes is copied into the inventory.
+	imageVolumes []runtimev1.ImageVolume
+	// excluded lists the patterns that the finished Dump steps have skipped.
+	excluded []string
 	// emptied lists the directories of the finished Empty steps.
 	emptied []string
 	// fails holds the reports of failing steps, and stalls names a step that never finishes.
 	fails  map[string]mover.Report
 	stalls string
+	// needs holds the footprints that dumps report, by the name of the store.
+	needs map[string]volumearchive.Footprint
 	// progress holds the reports of steps that keep running.
 	progress map[string]mover.Report
 	// deltas is true if dumps are stored as deltas. Otherwise the mover ignores their indexes, like a mover before v0.7.0.
@@ -57,6 +66,10 @@ type fakeRuntime struct {
 	// further lists additional stores, and url is the environment's URL.
 	further []runtimev1.FoundStore
 	url     string
+	// workloads are copied into the inventory.
+	workloads []runtimev1.FoundWorkload
+	// busy names a step whose volume keeps changing.
+	busy string
 	// omitted holds the omissions that the inventory reports in NotIncluded.
 	omitted []runtimev1.Omission
 	// unfinished and running are copied into the inventory.
@@ -128,6 +141,8 @@ func (w *world) actAsRuntime() {
 		w.runtime.omit(seen.Inventory, want)
 		seen.Inventory.UnfinishedRestore = w.runtime.unfinished
 		seen.Inventory.Running = w.runtime.running
+		seen.Inventory.Workloads = w.runtime.workloads
+		seen.Inventory.ImageVolumes = w.runtime.imageVolumes
 	}
 	w.runHooks(task)
 	w.hold(want.Hold, seen)
@@ -241,6 +256,7 @@ func (w *world) runUnit(task *runtimev1.Task, s *runtimev1.Step) {
 	}
 	if !fails {
 		report = w.carryOut(order, s.Store)
+		report.Volume.FilesChanged = name == w.runtime.busy && order.Passes != nil
 	}
 	text, err := json.Marshal(report)
 	w.must(err)
@@ -277,6 +293,7 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 	switch o.Action {
 	case mover.Dump:
 		report = w.dump(o, store)
+		w.runtime.excluded = append(w.runtime.excluded, o.Store.List("exclude")...)
 	case mover.Restore:
 		content, err := w.download(o.Download)
 		if err != nil {
@@ -286,6 +303,10 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 			_, err := w.download(o.Base)
 			w.must(err)
 			content = delta.Patch(content, nil, *want)
+		}
+		if len(o.Folders) > 0 {
+			w.runtime.replaced = append(w.runtime.replaced, o.Folders...)
+			break
 		}
 		w.runtime.data[store.Component] = w.unpack(content)
 	case mover.Empty:
@@ -309,6 +330,7 @@ func (w *world) dump(o mover.Order, store *runtimev1.StoreReference) mover.Repor
 		report.Volume.Index = w.upload(p.Index, p.IndexKey, o.Recipients, backupdestination.Archive(w.T, "an index"))
 	}
 	file := w.upload(o.Upload, o.Key, o.Recipients, archive)
+	report.Volume.Needs = w.runtime.needs[store.Name]
 	report.Size, report.SHA256 = file.Size, file.SHA256
 	return report
 }

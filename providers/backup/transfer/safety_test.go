@@ -84,7 +84,7 @@ func TestOnlyScheduledBackupsAndSafetyCopiesRecordThePeriod(t *testing.T) {
 	nightly := &v1alpha1.TenantExport{ObjectMeta: inTenant("nightly"), Spec: v1alpha1.TenantExportSpec{Trigger: v1alpha1.TriggerSchedule}}
 	w.must(w.api.Create(t.Context(), nightly))
 	w.finish(nightly, &nightly.Status.Phase)
-	want := v1alpha1.Obsolescence{TenantUID: "tenant", CompositeUID: "composite", MinPeriod: "30d", Period: "30d"}
+	want := v1alpha1.Obsolescence{TenantUID: "tenant", CompositeUID: "composite", MinPeriod: "30d", Period: "30d", DefaultsApply: true}
 	for _, e := range []v1alpha1.EnvironmentExport{nightly.Status.Environments[0], *w.restore("undo", "first").Safety} {
 		if e.Obsolescence == nil || *e.Obsolescence != want || !e.End().IsZero() {
 			t.Errorf("%s has %+v and ends at %s, want %+v and no end", e.Bundle, e.Obsolescence, e.End(), want)

@@ -1,6 +1,7 @@
 package transfer
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -13,8 +14,9 @@ import (
 	"github.com/steading-dev/steading/test/scenarios/faults/lostwrites"
 )
 
-// withSeed returns a world with the backup "filled" of dev, which a user requested as files, and the newer backup "later".
-func withSeed(t *testing.T, files bool) *world {
+// withSeed returns a world with the backup "filled" of dev, which a user requested as files, and the newer backup "later" with the
+// given trigger.
+func withSeed(t *testing.T, files bool, trigger v1alpha1.Trigger) *world {
 	t.Helper()
 	w := newWorld(t, &lostwrites.Line{})
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Files: files} })
@@ -22,7 +24,9 @@ func withSeed(t *testing.T, files bool) *world {
 	w.must(w.api.Create(t.Context(), filled))
 	w.finish(filled, &filled.Status.Phase)
 	w.api.Clock.Step(time.Hour)
-	w.want(w.export("later").Progress, v1alpha1.Complete)
+	later := &v1alpha1.TenantExport{ObjectMeta: inTenant("later"), Spec: v1alpha1.TenantExportSpec{Trigger: trigger}}
+	w.must(w.api.Create(t.Context(), later))
+	w.finish(later, &later.Status.Phase)
 	return w
 }
 
@@ -39,7 +43,7 @@ func TestAManifestWithoutABackupNameStartsFromTheSeedsFilesBackup(t *testing.T) 
 		"the seed's own claim": {true, "dev", steading.BackupSource{Environment: "dev"}, []string{"in backup later"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := withSeed(t, tc.files)
+			w := withSeed(t, tc.files, v1alpha1.TriggerSchedule)
 			if tc.target != w.claim.Name {
 				w.addCopy(tc.target)
 			}
@@ -49,6 +53,33 @@ func TestAManifestWithoutABackupNameStartsFromTheSeedsFilesBackup(t *testing.T) 
 			w.want(origin.Status.AtProvider, v1alpha1.Complete, tc.want...)
 		})
 	}
+}
+
+func TestACopyGetsARequestedDumpThatIsNewerThanTheFiles(t *testing.T) {
+	w := withSeed(t, true, v1alpha1.TriggerRequest)
+	w.addCopy("preview")
+	origin := w.newOrigin()
+	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.From = steading.BackupSource{Environment: "dev"} })
+	w.finish(origin, &origin.Status.AtProvider.Phase)
+	w.want(origin.Status.AtProvider, v1alpha1.Complete, "in backup later")
+}
+
+func TestACopyWaitsForARequestedBackupOfItsSeed(t *testing.T) {
+	w := withSeed(t, false, v1alpha1.TriggerRequest)
+	newest := &v1alpha1.TenantExport{ObjectMeta: inTenant("newest"), Spec: v1alpha1.TenantExportSpec{Environments: []string{"dev"}}}
+	w.must(w.api.Create(t.Context(), newest))
+	w.addCopy("preview")
+	origin := w.newOrigin()
+	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.From = steading.BackupSource{Environment: "dev"} })
+	for range 5 {
+		w.reconcile(origin)
+	}
+	if p := origin.Status.AtProvider; p.Bundle != "" || !strings.Contains(p.Message, "waiting for backup newest of dev") {
+		t.Fatalf("the copy has accepted bundle %q: %s", p.Bundle, p.Message)
+	}
+	w.must(w.api.Delete(t.Context(), newest))
+	w.finish(origin, &origin.Status.AtProvider.Phase)
+	w.want(origin.Status.AtProvider, v1alpha1.Complete, "in backup later")
 }
 
 // addCopy creates another environment with the spec of dev, and makes it the world's environment.

@@ -86,7 +86,7 @@ func TestADumpFollowsItsVolume(t *testing.T) {
 			if tc.omitted == "" {
 				w.want(origin.Status.AtProvider, v1alpha1.Complete, "Restored: restored")
 			} else {
-				w.want(origin.Status.AtProvider, v1alpha1.Complete, "PartiallyRestored", tc.omitted+" is not restored")
+				w.want(origin.Status.AtProvider, v1alpha1.Complete, tc.omitted+" is not restored")
 			}
 			if len(origin.Status.AtProvider.NotIncluded) > 0 != (tc.omitted != "") || tc.loaded != "" && !slices.Contains(w.runtime.ran, "Restore "+tc.loaded) {
 				t.Errorf("%q ran, with the result %q", w.runtime.ran, origin.Status.AtProvider.Message)
@@ -138,7 +138,7 @@ func TestACopyNamesASnapshotThatItsServerIgnores(t *testing.T) {
 
 func TestALaterRestoreResolvesTheGapsOfAClone(t *testing.T) {
 	db := server("db", "postgres", "data")
-	w, origin := cloneWith(t, db, "", nil)
+	w, origin := cloneWith(t, db, server("db", "mysql", "data"), nil)
 	w.runServices(db)
 	change(w, w.claim, func(e *steading.Environment) { e.Spec.From = nil })
 	w.reconcile(origin)
@@ -183,6 +183,19 @@ func TestAPreviewDoesNotMissTheSyncedDirectory(t *testing.T) {
 	}
 }
 
+func TestASyncedCopyDoesNotMissTheVolumeOfTheBindMounts(t *testing.T) {
+	w := newWorld(t, &lostwrites.Line{})
+	w.runServices(`{name: web, mounts: [{volume: steading-mounts, path: /app}]}`)
+	w.exportLater("first")
+	w.runServices(`{name: web, mounts: [{volume: project, path: /app}]}`)
+	change(w, w.claim, func(e *steading.Environment) { e.Spec.Volumes = []steading.Volume{{Name: "project", Synced: true}} })
+	origin := w.newOrigin()
+	w.finish(origin, &origin.Status.AtProvider.Phase)
+	if p := origin.Status.AtProvider; p.Reason != steading.ReasonRestored {
+		t.Errorf("got %s: %s", p.Reason, p.Message)
+	}
+}
+
 func TestABackupStopsOrSparesTheInMemoryServersWithoutADump(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.runServices(server("dumped", "redis", "a") + `{name: saving, image: redis, mounts: [{volume: b, path: /data}]}, {name: volatile, image: redis}`)
@@ -219,4 +232,17 @@ func TestFilesOfAnEarlierMajorVersionAreRestoredOnlyIntoTheirOwnEnvironment(t *t
 	}
 	w.finish(undo, &undo.Status.Phase)
 	w.want(undo.Status.Progress, v1alpha1.Complete)
+}
+
+func TestABackupDoesNotStopARedisWhoseVolumeIsFull(t *testing.T) {
+	w := newWorld(t, &lostwrites.Line{})
+	w.runServices(`{name: full, image: redis, mounts: [{volume: a, path: /data}]}, {name: saving, image: redis, mounts: [{volume: b, path: /data}]}`)
+	full := runtimev1.RecordedVolume{Name: names.VolumeClaim("acme", "a"), Fault: &runtimev1.VolumeFault{Reason: string(steading.ReasonVolumeFull)}}
+	change(w, w.release, func(r *runtimev1.Release) {
+		r.Status.AtProvider.Volumes = &runtimev1.VolumeRecord{Claims: []runtimev1.RecordedVolume{full}}
+	})
+	w.until(w.newExport("first"), func() bool { return w.task() != nil && w.task().Spec.ForProvider.Hold != nil })
+	if hold := w.task().Spec.ForProvider.Hold; !slices.Equal(hold.Stop, []string{"saving"}) || !slices.Equal(hold.Spare, []string{"full"}) {
+		t.Errorf("the hold is %+v", hold)
+	}
 }

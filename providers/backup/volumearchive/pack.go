@@ -69,8 +69,10 @@ type walk struct {
 	protecting     time.Duration
 
 	marks                         []mark
+	state                         mark
 	weight, changed, changedLarge int64
 	wrote                         bool
+	tally                         tally
 }
 
 func (w *walk) run() error {
@@ -104,6 +106,13 @@ func (w *walk) count(weight int64, same bool) error {
 	return nil
 }
 
+// visit returns the mark of an entry, and adds the mark to the walk's state.
+func (w *walk) visit(name string, stat *unix.Stat_t) mark {
+	m := markOf(w.salt, name, stat)
+	w.state = mark{w.state[0] ^ m[0], w.state[1] ^ m[1]}
+	return m
+}
+
 // remember records that the archive now contains an entry's current state.
 func (w *walk) remember(m mark) {
 	if w.out != nil && w.tracks {
@@ -126,8 +135,9 @@ func (w *walk) folder(fd int, name string) error {
 	if err := errors.Join(err, listing, unix.Fstat(fd, &after)); err != nil {
 		return w.failed(name, err)
 	}
-	m, steady := markOf(w.salt, name, &before), before.Ctim == after.Ctim
+	m, steady := w.visit(name, &before), before.Ctim == after.Ctim
 	same := steady && w.known.has(m)
+	w.tally.add(&before)
 	if err := w.count(weightOf(&before), same); err != nil {
 		return err
 	}
@@ -232,10 +242,12 @@ func (w *walk) leaf(parent int, base, name string) error {
 	if err := unix.Fstatat(parent, base, stat, unix.AT_SYMLINK_NOFOLLOW); err != nil {
 		return err
 	}
-	m, weight := markOf(w.salt, name, stat), weightOf(stat)
+	m, weight := w.visit(name, stat), weightOf(stat)
 	first, linked := w.links[inodeOf(stat)]
 	if linked {
 		weight = 3 * tarBlock
+	} else {
+		w.tally.add(stat)
 	}
 	// A file that is written again becomes a new file in a restore, so its other hard links must be written again too.
 	same := w.known.has(m) && !first.written

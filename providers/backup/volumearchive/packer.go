@@ -19,16 +19,21 @@ const (
 	Live
 	// Frozen is for a volume whose processes should be suspended. Only [Packer.Unchanged] confirms that they were.
 	Frozen
+	// Unverified is for a volume whose processes may have exited, or may still be running. It works on any file system.
+	Unverified
 )
 
-// A Packer writes one archive of a volume. Passes in a mode other than [AtRest], and the index, require a volume for which [Tracks] is
-// true.
+// A Packer writes one archive of a volume. The modes [Live] and [Frozen], and the index, require a volume for which [Tracks] is true.
 type Packer struct {
 	dir     string
 	exclude []string
 	tracks  bool
 	// known is the index of the passes so far, applied on top of the base. It is nil before the first pass of a full archive.
 	known *Index
+	// state combines the marks of all entries that the last pass visited.
+	state mark
+	// needed is the footprint of those entries.
+	needed Footprint
 	// passes counts the passes that wrote something.
 	passes   int
 	hasLarge bool
@@ -83,6 +88,8 @@ func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed in
 	}
 	slices.SortFunc(w.marks, mark.compare)
 	p.known = &Index{weight: w.weight, marks: w.marks}
+	p.state = w.state
+	p.needed = w.tally.needed
 	if w.wrote {
 		p.passes++
 	}
@@ -92,15 +99,19 @@ func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed in
 var errChanged = errors.New("the volume has changed")
 
 // Unchanged reports whether the archive matches the volume as it was when the call began. Every entry was copied before that time and is
-// found unchanged after it, so the result holds even if processes are still running.
+// found unchanged after it, so the result holds even if processes are still running. If [Tracks] is false, Unchanged detects only the changes
+// that the file system shows in sizes and timestamps.
 func (p *Packer) Unchanged(ctx context.Context) (bool, error) {
 	w := p.walk(ctx, p.known)
-	w.hasty = true
-	err := w.run()
-	if errors.Is(err, errChanged) {
+	w.hasty = p.tracks
+	switch err := w.run(); {
+	case errors.Is(err, errChanged):
 		return false, nil
+	case !p.tracks:
+		return w.state == p.state, err
+	default:
+		return w.changed == 0, err
 	}
-	return w.changed == 0, err
 }
 
 // Close writes the end-of-archive marker.

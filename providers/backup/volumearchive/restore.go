@@ -126,16 +126,30 @@ func MayRestore(dir string) error {
 // [fs.ErrNotExist] if the volume has no such path.
 func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, error) {
 	name = path.Join(".", path.Clean("/"+name))
+	absent, result, err := extractAll(ctx, dir, []string{name}, layers)
+	if len(absent) > 0 {
+		err = &fs.PathError{Op: "find", Path: name, Err: fs.ErrNotExist}
+	}
+	return result, err
+}
+
+// extractAll is [Extract] for several clean paths. It returns the paths that the volume does not have.
+func extractAll(ctx context.Context, dir string, names []string, layers []Layer) (absent []string, _ Result, _ error) {
 	others := map[string]bool{}
 	wanted := func(n string) bool {
-		rest, extends := strings.CutPrefix(n, name)
-		return name == "." || others[n] || strings.HasPrefix(name, n+"/") || extends && (rest == "" || rest[0] == '/' || slices.Contains(sqliteLogs, rest))
+		return others[n] || slices.ContainsFunc(names, func(name string) bool {
+			rest, extends := strings.CutPrefix(n, name)
+			return name == "." || strings.HasPrefix(name, n+"/") || extends && (rest == "" || rest[0] == '/' || slices.Contains(sqliteLogs, rest))
+		})
 	}
 	const maxReadings = 8
 	for range maxReadings {
-		result, missing, err := extract(ctx, dir, name, wanted, layers)
-		if err != nil || len(missing) == 0 {
-			return result, err
+		result, missing, err := extract(ctx, dir, wanted, layers)
+		if err != nil {
+			return nil, result, err
+		}
+		if len(missing) == 0 {
+			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return isExtracted(dir, name) }), result, nil
 		}
 		for _, target := range missing {
 			for ; target != "."; target = path.Dir(target) {
@@ -143,13 +157,13 @@ func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, er
 			}
 		}
 		if err := Empty(dir); err != nil {
-			return Result{}, err
+			return nil, Result{}, err
 		}
 	}
-	return Result{}, errors.New("the targets of the archive's hard links are missing")
+	return nil, Result{}, errors.New("the targets of the archive's hard links are missing")
 }
 
-func extract(ctx context.Context, dir, name string, wanted func(string) bool, layers []Layer) (_ Result, missing []string, _ error) {
+func extract(ctx context.Context, dir string, wanted func(string) bool, layers []Layer) (_ Result, missing []string, _ error) {
 	u, err := newUnpacker(dir, wanted)
 	if err != nil {
 		return Result{}, nil, err
@@ -161,10 +175,16 @@ func extract(ctx context.Context, dir, name string, wanted func(string) bool, la
 	if err != nil || len(u.missing) > 0 {
 		return u.Result, slices.Compact(u.missing), err
 	}
-	for at := name; at != "."; at = path.Dir(at) {
-		if info, err := u.root.Lstat(at); err != nil || at != name && !info.IsDir() {
-			return u.Result, nil, &fs.PathError{Op: "find", Path: name, Err: fs.ErrNotExist}
-		}
-	}
 	return u.Result, nil, unix.Syncfs(u.open[0].fd)
+}
+
+// isExtracted reports whether a path exists in a folder, and does not lead through a symlink.
+func isExtracted(dir, name string) bool {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = root.Close() }()
+	missing, err := firstMissing(root, name)
+	return missing == "" && err == nil
 }

@@ -154,3 +154,18 @@ func FuzzUnpack(f *testing.F) {
 		}
 	})
 }
+
+func TestChangesAreDetectedOnAFileSystemThatIsNotTracked(t *testing.T) {
+	for script, want := range map[string]bool{"true": true, "echo more >>deep/file": false, "rm deep/file": false, ": >deep/new": false} {
+		dir := tempDir(t)
+		sh(t, dir, "mkdir deep; echo one >deep/file")
+		p := NewPacker(dir, nil)
+		p.tracks = false
+		_, err := p.Pass(t.Context(), io.Discard, Unverified)
+		check(t, err)
+		sh(t, dir, script)
+		if same, err := p.Unchanged(t.Context()); same != want || err != nil {
+			t.Errorf("after %q, the volume is unchanged: %t, %v", script, same, err)
+		}
+	}
+}

@@ -113,5 +113,5 @@ func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.Engine
 		return e.claims.WaitingFor(ctx, claimOf(n), "waiting for the deletion of the environments on this context: "+all.String())
 	}
 	return e.claims.DeletionBlocked(ctx, n, claimOf(n), steading.ReasonWaitingForDependents,
-		fmt.Sprintf("the context cannot be deleted while environments are on it: %s; delete them first", staying))
+		fmt.Sprintf("the context cannot be deleted while environments are on it: %s; machines have no backups, so save their files with kubectl steading cp, and then delete them", staying))
 }

@@ -90,6 +90,8 @@ func TestVersion(t *testing.T) {
 		"Development": {"What is newer is supported.", "16.0.0-dev-102-a1b2c3d+gitea-1.22.0", 16, true},
 		"Old":         {"What is older is not.", "14.0.3+gitea-1.22.0", 14, false},
 		"Gitea":       {"Gitea's numbers are others.", "1.25.1", 1, false},
+		"Gitea28":     {"Gitea has dropped its leading 1.", "28.4.0", 28, false},
+		"Packaged":    {"A distribution may omit the suffix.", "17.0.1", 17, true},
 	}
 	w := newWorld(t)
 	c := w.admin(t)

@@ -22,7 +22,7 @@ func (forgejo) String() string { return "Forgejo" }
 
 func (f forgejo) supports(v Version) error {
 	switch {
-	case v.Major == 1:
+	case !v.namesForgejo() && (v.Major == 1 || v.Major >= renumberedGitea): // A distribution's build of Forgejo may report a bare number.
 		return otherForge(gitea{}, f, v)
 	case v.Major < firstForgejo:
 		return failed(ErrUnsupported, "the server is version %s, but runners require Forgejo %d or later: upgrade the server", v.Text, firstForgejo)

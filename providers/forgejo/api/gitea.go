@@ -14,8 +14,25 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// firstGitea is the first minor version of Gitea 1 whose API lists jobs.
-const firstGitea = 25
+// Releases of Gitea, as [giteaRelease] numbers them.
+const (
+	// firstGitea is the first release whose API lists jobs.
+	firstGitea = 25
+	// expandingGitea is the first release that turns a called workflow into jobs of its own, and gives the calling job to no runner.
+	expandingGitea = 27
+	// renumberedGitea is the first release without the prefix "1.".
+	renumberedGitea = 28
+)
+
+// giteaRelease returns 25 for Gitea 1.25.5, and 28 for Gitea 28.4.
+func giteaRelease(v Version) int {
+	if v.Major > 1 {
+		return v.Major
+	}
+	_, rest, _ := strings.Cut(v.Text, ".")
+	minor, _ := leadingNumber(rest)
+	return minor
+}
 
 // gitea implements Gitea's API. Gitea reports neither a UUID nor a description for a runner, so the mark that identifies a pool's runners
 // is stored in the runner's name.
@@ -26,12 +43,10 @@ func (gitea) kind() steading.ForgeKind { return steading.ForgeGitea }
 func (gitea) String() string { return "Gitea" }
 
 func (g gitea) supports(v Version) error {
-	_, rest, _ := strings.Cut(v.Text, ".")
-	minor, _ := leadingNumber(rest)
 	switch {
-	case strings.Contains(v.Text, "+gitea-"): // Forgejo's version names the Gitea version that it is based on.
+	case v.namesForgejo():
 		return otherForge(forgejo{}, g, v)
-	case v.Major <= 1 && minor < firstGitea:
+	case v.Major <= 1 && giteaRelease(v) < firstGitea:
 		return failed(ErrUnsupported, "the server is version %s, but runners require Gitea 1.%d or later: upgrade the server", v.Text, firstGitea)
 	default:
 		return nil
@@ -67,6 +82,15 @@ var giteaStatuses = map[string]JobStatus{"queued": JobWaiting, "in_progress": Jo
 // jobs lists the waiting and running jobs. It filters by labels on the client, because Gitea cannot.
 func (g gitea) jobs(ctx context.Context, c *Client, labels []string, a *Account) ([]Job, error) {
 	listed, err := g.allJobs(ctx, c, a)
+	if isCall := func(j giteaJob) bool { return len(j.Labels) == 0 }; slices.ContainsFunc(listed, isCall) {
+		v, unknown := c.Version(ctx)
+		if unknown != nil {
+			return nil, unknown
+		}
+		if giteaRelease(v) >= expandingGitea {
+			listed = slices.DeleteFunc(listed, isCall)
+		}
+	}
 	var jobs []Job
 	for _, j := range listed {
 		status, known := giteaStatuses[j.Status]

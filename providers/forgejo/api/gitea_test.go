@@ -10,6 +10,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
 // These tests cover the cases that cannot be produced with the real server in test/suites/forge.
@@ -26,6 +27,26 @@ func TestGiteasClientNamesAnotherOrAnOlderServer(t *testing.T) {
 		w.SetVersion(version)
 		if _, err := c.Runners(t.Context(), account()); !errors.Is(err, api.ErrUnsupported) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: have %v, want %q", version, err, want)
+		}
+	}
+}
+
+func TestACallingJobNeedsNoRunnerSinceGitea127(t *testing.T) {
+	for version, want := range map[string]int{"1.26.2": 2, "1.27.3": 1, "28.4.0": 1} {
+		server := forgejo.NewGitea(forgejo.Options{Version: version})
+		must(t, server.AddUser("root", true))
+		must(t, server.AddRepository("root", "shop", false))
+		for _, labels := range [][]string{nil, {"linux"}} {
+			_, err := server.Queue(forgejo.NewJob{Repository: "root/shop", Labels: labels})
+			must(t, err)
+		}
+		token, err := server.AddToken("root", "all")
+		must(t, err)
+		srv := httptest.NewServer(server)
+		t.Cleanup(srv.Close)
+		c := newClient(t, api.Config{Kind: steading.ForgeGitea, URL: srv.URL, Token: token, Scope: api.Instance()})
+		if jobs, _, err := c.Jobs(t.Context(), nil, account()); len(jobs) != want || err != nil {
+			t.Errorf("%s: have %+v and %v, want %d jobs", version, jobs, err, want)
 		}
 	}
 }

@@ -23,9 +23,12 @@ const (
 type Version struct {
 	// Text is the version as the server reports it, such as 15.0.2+gitea-1.22.0.
 	Text string
-	// Major is the leading number of Text. It is 1 for Gitea.
+	// Major is the leading number of Text. It is 1 for Gitea up to 1.27.
 	Major int
 }
+
+// namesForgejo reports whether the version has the suffix with which Forgejo names the Gitea version that it is based on.
+func (v Version) namesForgejo() bool { return strings.Contains(v.Text, "+gitea-") }
 
 func decodeVersion(body []byte, into *Version) error {
 	var answer struct {

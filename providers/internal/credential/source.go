@@ -108,8 +108,8 @@ func (s Source) secret(ctx context.Context, key client.ObjectKey, absent xpv2.Co
 	if err != nil {
 		return Offer{}, errors.Wrapf(err, "cannot read Secret %s", key)
 	}
-	from := "Secret " + key.String()
-	return Offer{Data: decodePEM(secret.Data), From: from, Version: from + " at resource version " + secret.ResourceVersion}, nil
+	version := names.CredentialVersion(key.Namespace, key.Name, secret.ResourceVersion)
+	return Offer{Data: decodePEM(secret.Data), From: "Secret " + key.String(), Version: version}, nil
 }
 
 // decodePEM decodes certificates and keys that are still base64, as when they were copied out of a kubeconfig.

@@ -25,6 +25,10 @@ const Command = "command"
 // of its own.
 const Check = "check"
 
+// ImageVolumes is the kind under which a refresh names the VOLUMEs of a service's image in its Task. Those directories are on the home, but
+// replacing them does not restore the home. An inventory has no entry of this kind.
+const ImageVolumes = "image-volumes"
+
 // FurtherReplica is the reason why a dump leaves out the volume of a replica other than the first.
 const FurtherReplica = "FurtherReplica"
 

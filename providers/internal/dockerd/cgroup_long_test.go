@@ -115,9 +115,4 @@ func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
 		t.Errorf("the socket's volume has:\n%s", left)
 	}
 	m.start(daemon)
-
-	// Repeat the test with the earlier, unconfined script, to show that the container's memory limit caused the kill.
-	daemon.Unconfined = true
-	m.start(daemon)
-	m.want(0, run+"dd "+hog)
 }

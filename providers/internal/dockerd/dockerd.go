@@ -48,8 +48,6 @@ type Daemon struct {
 	Socket corev1.VolumeMount
 	// Group is the GID that owns the socket, so that clients need not be root.
 	Group int64
-	// Unconfined starts the daemon as releases before v0.5.0 did, so that an upgrade restarts no pod.
-	Unconfined bool
 }
 
 // Host returns the value of DOCKER_HOST for the socket in a volume.
@@ -57,14 +55,10 @@ func Host(socket corev1.VolumeMount) string { return "unix://" + socket.MountPat
 
 // Container returns the privileged container. A change to it restarts every environment that has a daemon.
 func (d Daemon) Container() corev1.Container {
-	script := confine + start
-	if d.Unconfined {
-		script = start
-	}
 	return corev1.Container{
 		Name:            d.Name,
 		Image:           d.Image,
-		Command:         []string{"sh", "-c", script, "sh"},
+		Command:         []string{"sh", "-c", confine + start, "sh"},
 		Args:            []string{"dockerd", "--host=" + Host(d.Socket), fmt.Sprint("--group=", d.Group)},
 		Env:             []corev1.EnvVar{{Name: "DOCKER_HOST", Value: Host(d.Socket)}},
 		SecurityContext: &corev1.SecurityContext{Privileged: new(true), RunAsUser: new(int64(0))},

@@ -56,11 +56,6 @@ func (c Claim) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: c.Namespace, Name: c.Name}
 }
 
-// IsDisposable reports whether an Environment is a preview, or belongs to a coding agent.
-func IsDisposable(claim metav1.Object) bool {
-	return claim.GetAnnotations()[names.AnnotationPullRequest] != "" || claim.GetLabels()[names.LabelAgent] != ""
-}
-
 // A ClaimReporter writes events and deletion progress to claims.
 //
 // Normally the composition function writes a claim's status, and providers only add events. Functions do not run while a composite is being

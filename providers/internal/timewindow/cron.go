@@ -55,11 +55,20 @@ func (c Cron) Next(after time.Time) time.Time {
 	_, offset := after.In(c.zone).Zone()
 	_, earlier := after.Add(-2 * time.Hour).In(c.zone).Zone()
 	for w := c.wall.Next(after.UTC().Add(time.Duration(min(offset, earlier)) * time.Second)); !w.IsZero(); w = c.wall.Next(w) {
-		if t := time.Date(w.Year(), w.Month(), w.Day(), w.Hour(), w.Minute(), 0, 0, c.zone); t.After(after) {
+		if t := c.instantOf(w); t.After(after) {
 			return t
 		}
 	}
 	return time.Time{}
+}
+
+// instantOf returns the instant at which the zone's wall clock shows a time. A time that daylight saving skips comes after the gap. For
+// zones west of Greenwich, [time.Date] would choose an instant before the gap, which can be on the previous day.
+func (c Cron) instantOf(wall time.Time) time.Time {
+	t := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), 0, 0, c.zone)
+	_, offset := t.Zone()
+	shown := t.Add(time.Duration(offset) * time.Second)
+	return t.Add(max(0, wall.Sub(shown)))
 }
 
 // ShortestGap returns the shortest wall-clock time between two starts, among 1500 consecutive starts.

@@ -56,8 +56,18 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 	repository := names.BuilderRepository(settings.Registry.Prefix, tenant, claim.Spec.Person, claim.Spec.Builder.Scope, asked.Name)
 	tags := tagsOf(ctx, registry, repository)
 	if asked.Digest == "" {
-		_, digest := tags.Lookup(asked.Tag)
-		return &v1alpha1.BuiltImage{Repository: repository, Digest: digest}, nil
+		if _, digest := tags.Lookup(asked.Tag); digest != "" {
+			return &v1alpha1.BuiltImage{Repository: repository, Digest: digest}, nil
+		}
+	}
+	// Check after a lookup that found nothing too, so that the user does not wait for a build that cannot be pushed.
+	if !settings.Registry.Public {
+		if err := registry.CheckPrivate(ctx, repository); err != nil {
+			return nil, fmt.Errorf("cannot push to %s: %w", repository, err)
+		}
+	}
+	if asked.Digest == "" {
+		return &v1alpha1.BuiltImage{Repository: repository}, nil
 	}
 	upload, err := r.upload(ctx, q)
 	if err == nil {

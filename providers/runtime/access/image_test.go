@@ -21,6 +21,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/oci"
+	"github.com/steading-dev/steading/test/fakes/imageregistry"
 )
 
 func TestABuilderBuildsImagesOnlyForItsUser(t *testing.T) {
@@ -62,6 +63,42 @@ func TestABuilderBuildsImagesOnlyForItsUser(t *testing.T) {
 		}})
 		if err == nil && *image != (v1alpha1.BuiltImage{Repository: tc.want}) || err != nil && !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %+v and %v, want %q", name, image, err, tc.want)
+		}
+	}
+}
+
+func TestABuilderDoesNotPushToAPublicRepository(t *testing.T) {
+	scheme := runtime.NewScheme()
+	if err := errors.Join(v1alpha1.AddToScheme(scheme), steading.AddToScheme(scheme), corev1.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
+	for name, tc := range map[string]struct {
+		anonymous       int
+		marked, refused bool
+	}{
+		"private": {anonymous: http.StatusUnauthorized},
+		"public":  {anonymous: http.StatusOK, refused: true},
+		"marked":  {anonymous: http.StatusOK, marked: true},
+	} {
+		host := imageregistry.Start(t, tc.anonymous)
+		home := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home("acme")}}
+		home.Spec.ForProvider.Settings = steading.TenantSpec{
+			Registry: &steading.Registry{Prefix: host, Public: tc.marked}, Builds: &steading.Builds{PushSecretRef: &steading.LocalSecretReference{Name: "push"}},
+		}
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "push"}, Data: map[string][]byte{
+			corev1.DockerConfigJsonKey: fmt.Appendf(nil, `{"auths": {%q: {"username": "builds", "password": %q}}}`, host, imageregistry.Password),
+		}}
+		claim := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "any"}, Spec: steading.EnvironmentSpec{Builder: &steading.Builder{}}}
+		config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
+		config.Spec.InsecureRegistries = []string{host}
+		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(home, secret, claim, config).Build()
+		for _, digest := range []string{"", "sha256:" + strings.Repeat("1", 64)} { // A push that is allowed fails later, because there is no pod.
+			_, err := (&reconciler{client: c, uncached: c}).image(t.Context(), &v1alpha1.AccessRequest{ObjectMeta: claim.ObjectMeta, Spec: v1alpha1.AccessRequestSpec{
+				Environment: claim.Name, Image: &v1alpha1.ImageRequest{Name: "web", Tag: "1", Digest: digest},
+			}})
+			if strings.Contains(fmt.Sprint(err), "spec.registry.public") != tc.refused || digest == "" && !tc.refused && err != nil {
+				t.Errorf("%s, with the digest %q: got %v", name, digest, err)
+			}
 		}
 	}
 }

@@ -110,7 +110,7 @@ func (l logReader) read(ctx context.Context, q v1alpha1.LogRequest) (excerpt, er
 	}
 	pod := podselect.Best(pods.Items)
 	if podselect.IsSimulated(&pod) {
-		return excerpt{}, errors.New(`this cluster only simulates pods, so there is no log: run "make down" and then "make up NODE=containerd"`)
+		return excerpt{}, errors.New(`this cluster only simulates pods, so there is no log: run "make down", which erases all environments, volumes and backups, and then "make up NODE=containerd"`)
 	}
 	return l.fromPod(ctx, &pod, q)
 }

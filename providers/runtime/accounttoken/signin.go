@@ -113,7 +113,6 @@ func (r *registry) ensureAccount(ctx context.Context, who v1alpha1.SignInSpec) e
 	if err := r.uncached.Get(ctx, client.ObjectKeyFromObject(a), &v1alpha1.Account{}); !kerrors.IsNotFound(err) {
 		return err
 	}
-	credentialcheck.RequireEpoch(a)
 	return client.IgnoreAlreadyExists(r.client.Create(ctx, a))
 }
 

@@ -60,7 +60,6 @@ func (r *registry) register(ctx context.Context, who v1alpha1.SignInSpec, groups
 		if err := r.checkAccount(a, who); err != nil {
 			return err
 		}
-		credentialcheck.EnsureEpoch(a)
 		origin := cmp.Or(who.Session, credentialcheck.AccountID(a))
 		o = objectsOf(a, names.AccountServiceAccount(who.User, string(a.UID)+" "+origin, groups), groups)
 		r.recordUse(a, v1alpha1.AccountUse{Name: o.account.Name, Origin: origin, UsedAt: metav1.NewTime(r.clock.Now())}, groups)
@@ -76,8 +75,6 @@ func (r *registry) recordUse(a *v1alpha1.Account, now v1alpha1.AccountUse, group
 	switch {
 	case i < 0:
 		a.Status.ServiceAccounts = append(a.Status.ServiceAccounts, now)
-		// Always add groupAuthenticated, so that status.groups is not empty for a user without groups. An empty list then means that the
-		// groups are not recorded.
 		all := slices.Concat(a.Status.Groups, groups, []string{groupAuthenticated})
 		a.Status.Groups = slices.Compact(slices.Sorted(slices.Values(all)))
 	case r.clock.Since(uses[i].UsedAt.Time) >= time.Hour:

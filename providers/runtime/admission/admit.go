@@ -11,7 +11,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 // closed returns a refusal if State.Closed is set, and nil otherwise.
@@ -22,6 +21,17 @@ func (d *decider) closed() *v1alpha1.Refusal {
 	return refuse(steading.ReasonTenantNotReady, "%s", d.Closed)
 }
 
+// lastBackup rejects a claim that has returned after a prune, because it would start empty and appear healthy.
+func (d *decider) lastBackup(a Applicant, _ *evaluation) *v1alpha1.Refusal {
+	if a.LastBackup == "" {
+		return nil
+	}
+	return refuse(steading.ReasonLastBackupExists,
+		"an environment with this name was deleted, and its data is in backup %s: to restore the data, add spec.from: {} to the manifest; "+
+			"to start empty, run kubectl annotate --overwrite environments.steading.dev %s -n %s %s=%[1]s",
+		a.LastBackup, a.Environment, names.TenantNamespace(d.Tenant), names.AnnotationStartEmpty)
+}
+
 // limit rejects a new environment that would exceed maxEnvironments. Environments that are being deleted do not count.
 func (d *decider) limit(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if a.Granted != nil {
@@ -30,7 +40,7 @@ func (d *decider) limit(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	has, most := *d.counted(a), int(*d.Quota.MaxEnvironments)
 	if has >= most {
 		return refuse(steading.ReasonEnvironmentLimit,
-			"tenant %s has %d of at most %d %s%s: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments%s",
+			"tenant %s has %d of at most %d %s%s: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments%s",
 			d.Tenant, has, most, a.kindName(), d.beingDeleted("not counting"), d.previewPlaces(a))
 	}
 	if r := d.personLimit(a); r != nil {
@@ -200,7 +210,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		}
 		over := minus(projected, budget[i].Quantity)
 		refusal := refuse(steading.ReasonOverTenantTotal,
-			"the total %s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
+			"the total %s of tenant %s would be %s (%s for this environment and %s for %s%s%s), which exceeds the quota of %s by %s: %s, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
 			w.Name, d.Tenant, formatQuantity(projected), formatQuantity(w.Quantity), formatQuantity(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
 			formatQuantity(budget[i].Quantity), formatQuantity(over), d.lower(a, w.Name), w.Name,
 			usedBy(d.othersOfTenant(a), (*Allocation).Counts, w.Name)+d.previewStorage(a, w.Name))
@@ -214,7 +224,7 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 func untilShrunk(r *v1alpha1.Refusal, name string, over resource.Quantity, kept steading.Resources) *v1alpha1.Refusal {
 	if name != "storage" && over.Cmp(amountOf(kept, name)) <= 0 {
 		r.Temporary = true
-		r.Message = claimstatus.AwaitsRoomPhrase + ". Until their changes have worked, " + r.Message
+		r.Message = "waiting for other environments to finish shrinking. Until their changes have worked, " + r.Message
 	}
 	return r
 }

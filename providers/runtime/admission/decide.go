@@ -30,7 +30,7 @@ func Decide(s State) []Decision {
 			decisions[i].Undecided = true
 			continue
 		}
-		v := d.evaluate(s.subject(a, func(j int) *Allocation { return decisions[j].Granted }))
+		v := d.deciderFor(a).evaluate(s.subject(a, func(j int) *Allocation { return decisions[j].Granted }))
 		switch {
 		case v.undecided && a.Request.DryRun:
 			decisions[i].Undecided = true
@@ -216,8 +216,7 @@ type evaluation struct {
 	steps          []string
 }
 
-// plan formats the evaluation for status.plan. Versions of the kubectl plugin up to v0.3.0 recognize a refusal by the prefix "refuse" of
-// its step, so the prefix must not change.
+// plan formats the evaluation for status.plan.
 func (v *evaluation) plan() []string {
 	if v.refusal != nil {
 		return append(v.steps, fmt.Sprintf("refuse (%s): %s", v.refusal.Reason, v.refusal.Message))
@@ -245,15 +244,14 @@ func (d *decider) evaluate(a Applicant) evaluation {
 	if IsRecord(a.Request) {
 		return d.evaluateRecord(a, v)
 	}
-	v.applyRules(a, d.restriction)
+	v.applyRules(a, d.lastBackup, d.restriction, d.movesBetweenClusters)
 	if d.OnMachine(a) {
 		v.applyRules(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
 		return v
 	}
-	a.fixedLinks = d.keepsFixedLinks(a)
-	v.applyRules(a, d.allowBuilder, d.allowClass, d.place, d.class)
+	v.applyRules(a, d.allowBuilder, d.allowClass, d.place, sameArchitecture, d.class)
 	v.applyRules(a.withClass(v.grant.Class),
-		d.limit, d.docker, d.chartFeatures, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,
+		d.limit, d.docker, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,
 		d.share, d.chart, d.classNeedsStop)
 	if a.Request.Builder && v.refusal != nil {
 		v.refusal.Message = builderFields.Replace(v.refusal.Message)

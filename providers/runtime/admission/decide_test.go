@@ -35,7 +35,6 @@ func tenant(edit ...func(*State)) State {
 	s := State{
 		Tenant: "acme", Quota: steading.Quota{}.WithDefaults(), Docker: steading.DockerDenied, Platform: steading.PlatformClusterFallback,
 		Contexts: []Context{{Name: steading.PlatformContext}}, Chart: pin, Floor: testFloor,
-		ChartFeatures: []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace},
 	}
 	for _, e := range edit {
 		e(&s)
@@ -155,14 +154,15 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			reason: "A context that drains takes no more.",
 			state:  tenant(on(Context{Name: "edge", Drain: true}), with(asks(dev, in("edge")))),
 			want: want{reason: "ContextNotRunning", placing: true,
-				message: `context "edge" is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name`},
+				message: `context "edge" is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name` +
+					". To use the platform's own cluster, pass --on platform, or set spec.contextRef.name to platform"},
 		},
 		"NamedContextFull": {
 			reason: "A full context is refused with its name, count and ceiling; what is being deleted takes a place.",
 			state: tenant(on(Context{Name: "edge", Max: full(2)}),
 				with(asks("a").holds("edge"), asks("b").holds("edge").leaving(), asks(dev, in("edge")))),
 			want: want{reason: "ContextFull", placing: true,
-				message: `context "edge" is full: it has 2 of at most 2 environments; delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name`},
+				message: `context "edge" is full: it has 2 of at most 2 environments; back up and delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name`},
 		},
 		"NoContexts": {
 			reason: "A tenant without contexts runs on the platform's own cluster.",
@@ -184,7 +184,7 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			reason: "With Fallback the platform may not be named once there is a context.",
 			state:  tenant(on(Context{Name: "edge"}), with(asks(dev, in("platform")))),
 			want: want{reason: "PlatformClusterDenied", placing: true,
-				message: "tenant acme may use the platform's own cluster only if the tenant has no contexts, but it has 1: omit spec.contextRef, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
+				message: "tenant acme may use the platform's own cluster only while it has no cluster, or all its clusters are draining: omit spec.contextRef, set spec.drain of its Contexts, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
 		},
 		"PlatformNamedAndAllowed": {
 			reason: "With Allowed it may.",
@@ -197,13 +197,18 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			want: want{reason: "PlatformClusterDenied", placing: true,
 				message: "tenant acme may not use the platform's own cluster: specify another context in spec.contextRef.name, or ask the operator to set the Tenant's spec.platformCluster to Allowed"},
 		},
+		"PlatformWhileAllDrain": {
+			reason: "With Fallback, a tenant can move environments off its last cluster.",
+			state:  tenant(on(Context{Name: "edge", Drain: true}), with(asks(dev, in("platform")))),
+			want:   want{context: "platform", why: steading.PlacementRequested},
+		},
 		"PlatformFull": {
 			reason: "The operator may bound a tenant's places on the platform's own cluster.",
 			state: tenant(with(asks("a").holds("platform"), asks(dev)), func(s *State) {
 				s.Contexts = []Context{{Name: steading.PlatformContext, Max: full(1)}}
 			}),
 			want: want{reason: "ContextFull", placing: true,
-				message: "the platform's own cluster is full for tenant acme: it has 1 of at most 1 environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments"},
+				message: "the platform's own cluster is full for tenant acme: it has 1 of at most 1 environments; back up and delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments"},
 		},
 		"FirstWithRoom": {
 			reason: "The first running context with room, by name.",
@@ -216,14 +221,16 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			state: tenant(on(Context{Name: "b", Drain: true}, Context{Name: "a", Problem: "Pending"}), with(asks(dev)),
 				func(s *State) { s.Platform = steading.PlatformClusterAllowed }),
 			want: want{reason: "NoContextRunning", placing: true,
-				message: "none of the tenant's 2 contexts accepts environments: a is not running (Pending), b is draining; see their conditions, or apply another Context"},
+				message: "none of the tenant's 2 contexts accepts environments: a is not running (Pending), b is draining; see their conditions, or apply another Context" +
+					". To use the platform's own cluster, pass --on platform, or set spec.contextRef.name to platform"},
 		},
 		"AllFull": {
 			reason: "Nor do full ones.",
 			state: tenant(on(Context{Name: "b", Max: full(0)}, Context{Name: "a", Max: full(1)}, Context{Name: "c", Problem: "Pending"}),
 				with(asks("x").holds("a"), asks(dev)), func(s *State) { s.Platform = steading.PlatformClusterAllowed }),
 			want: want{reason: "AllContextsFull", placing: true,
-				message: "all 2 running contexts of the tenant are full: a has 1 of 1, b has 0 of 0; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
+				message: "all 2 running contexts of the tenant are full: a has 1 of 1, b has 0 of 0; back up and delete an environment, raise a context's spec.maxEnvironments, or apply another Context" +
+					". To use the platform's own cluster, pass --on platform, or set spec.contextRef.name to platform"},
 		},
 
 		// Quota.
@@ -231,13 +238,13 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			reason: "The limit counts every type, and names count and cap.",
 			state:  tenant(limit(2), with(asks("a").holds("platform"), asks("b", agent).holds(""), asks(dev))),
 			want: want{reason: "EnvironmentLimitReached",
-				message: "tenant acme has 2 of at most 2 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+				message: "tenant acme has 2 of at most 2 environments: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"LimitReachedByRecord": {
 			reason: "A record needs a place under the limit too.",
 			state:  tenant(limit(0), with(asks(dev, agent))),
 			want: want{reason: "EnvironmentLimitReached",
-				message: "tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+				message: "tenant acme has 0 of at most 0 environments: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"LimitLeavesOutWhatIsBeingDeleted": {
 			reason: "A teardown that is stuck does not take a tenant's allowance away.",
@@ -302,7 +309,7 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			state:  tenant(with(asks("a", noSize).holds("platform"), asks(dev, noSize)), func(s *State) { s.Quota.Total = sizeOf("32", "72Gi", "140Gi") }),
 			want: want{reason: "OverTenantTotal",
 				message: "the total storage of tenant acme would be 144Gi (72Gi for this environment and 72Gi for 1 other), which exceeds the quota of 140Gi by 4Gi: " +
-					"set spec.size.storage (the plugin's --storage) below the default of 72Gi, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.storage" +
+					"set spec.size.storage (the plugin's --storage) below the default of 72Gi, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.total.storage" +
 					". The quota is used by a (72Gi)"},
 		},
 		"TotalCountsWhatIsBeingDeleted": {
@@ -312,7 +319,7 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			}),
 			want: want{reason: "OverTenantTotal",
 				message: "the total cpu of tenant acme would be 8 (4 for this environment and 4 for 1 other, counting 1 being deleted), which exceeds the quota of 7 by 1: " +
-					"lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu. The quota is used by a (4)"},
+					"lower spec.size.cpu, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu. The quota is used by a (4)"},
 		},
 		"RecordsHaveNoSize": {
 			reason: "Records use nothing of the totals.",
@@ -339,7 +346,7 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 		"LimitBeforeDocker": {
 			reason: "The limit comes before the docker sidecar.",
 			state:  tenant(limit(0), with(asks(dev, docker, sized(sizeOf("1", "1Ti", "1Ti"))))),
-			want:   want{reason: "EnvironmentLimitReached", message: "tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
+			want:   want{reason: "EnvironmentLimitReached", message: "tenant acme has 0 of at most 0 environments: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments"},
 		},
 		"DockerBeforeFloor": {
 			reason: "The docker sidecar comes before the floor.",
@@ -361,7 +368,7 @@ func TestDecideForASingleEnvironment(t *testing.T) {
 			reason: "The total comes before the chart, so that a registry that is down hides no number.",
 			state:  tenant(with(asks(dev)), func(s *State) { s.Quota.Total, s.Chart = sizeOf("1", "1Gi", "1Gi"), nil }),
 			want: want{reason: "OverTenantTotal",
-				message: "the total cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), which exceeds the quota of 1 by 3: lower spec.size.cpu, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
+				message: "the total cpu of tenant acme would be 4 (4 for this environment and 0 for 0 others), which exceeds the quota of 1 by 3: lower spec.size.cpu, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"},
 		},
 	}
 	for name, tc := range cases {

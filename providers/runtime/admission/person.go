@@ -24,7 +24,7 @@ func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
 		return nil
 	}
 	return refuse(steading.ReasonPersonLimit,
-		"%s has %d of at most %d %s: delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.maxEnvironments",
+		"%s has %d of at most %d %s: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.maxEnvironments",
 		a.Request.Person, has, *most, a.kindName())
 }
 
@@ -44,7 +44,7 @@ func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		projected, most := amountOf(sum, w.Name), amountOf(*budget, w.Name)
 		if projected.Cmp(most) > 0 && w.Quantity.Cmp(amountOf(capsOf(a), w.Name)) > 0 {
 			refusal := refuse(steading.ReasonPersonLimit,
-				"the total %s of %s would be %s, but the quota per user is %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
+				"the total %s of %s would be %s, but the quota per user is %s: %s, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s%[6]s",
 				w.Name, a.Request.Person, formatQuantity(projected), formatQuantity(most), d.lower(a, w.Name), usedBy(d.chargedToPerson(a), (*Allocation).Counts, w.Name))
 			return untilShrunk(refusal, w.Name, minus(projected, most), kept)
 		}

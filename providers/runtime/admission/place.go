@@ -27,7 +27,8 @@ func (d *decider) stay(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	at := a.Granted.Grant.Context
 	if want := a.Request.Context; want != "" && want != at {
 		return placementRefusal(steading.ReasonContextImmutable,
-			"the environment runs on context %q and cannot move to %q: set spec.contextRef.name back to %q, or delete the environment and create it again", at, want, at)
+			"the environment's volumes are on context %q: set spec.contextRef.name back to %[1]q. To move them through a backup, then run kubectl steading move %s/%s --on %s",
+			at, d.Tenant, a.Environment, want)
 	}
 	v.grant.Context, v.grant.Reason = at, a.Granted.Grant.Reason
 	v.step("stay on context %q (%s)", at, v.grant.Reason)
@@ -51,14 +52,16 @@ func (d *decider) placeAt(name string, v *evaluation) *v1alpha1.Refusal {
 			"context %q not found: tenant %s has the contexts %s; specify one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
 	case own[i].Problem != "":
 		return placementRefusal(steading.ReasonContextNotRunning,
-			"context %q is not running (%s): see its conditions, or specify another context in spec.contextRef.name", name, own[i].Problem)
+			"context %q is not running (%s): see its conditions, or specify another context in spec.contextRef.name%s",
+			name, own[i].Problem, d.platformAdvice())
 	case own[i].Drain:
 		return placementRefusal(steading.ReasonContextNotRunning,
-			"context %q is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name", name)
+			"context %q is draining and accepts no new environments: set its spec.drain to false, or specify another context in spec.contextRef.name%s",
+			name, d.platformAdvice())
 	case !d.room(own[i], v):
 		return placementRefusal(steading.ReasonContextFull,
-			"context %q is full: it has %d of at most %d environments; delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name",
-			name, d.places[name], *own[i].Max)
+			"context %q is full: it has %d of at most %d environments; back up and delete one of them, raise its spec.maxEnvironments, or specify another context in spec.contextRef.name%s",
+			name, d.places[name], *own[i].Max, d.platformAdvice())
 	}
 	d.put(own[i], steading.PlacementRequested, v)
 	return nil
@@ -91,11 +94,27 @@ func (d *decider) choose(a Applicant, v *evaluation) *v1alpha1.Refusal {
 		return d.noneOffers(a, lacking)
 	}
 	if running == 0 {
-		return placementRefusal(steading.ReasonNoContextRunning, "none of the tenant's %d contexts accepts environments: %s; see their conditions, or apply another Context",
-			len(own), problemsOf(own))
+		return placementRefusal(steading.ReasonNoContextRunning, "none of the tenant's %d contexts accepts environments: %s; see their conditions, or apply another Context%s",
+			len(own), problemsOf(own), d.platformAdvice())
 	}
-	return placementRefusal(steading.ReasonAllContextsFull, "all %d running contexts of the tenant are full: %s; delete an environment, raise a context's spec.maxEnvironments, or apply another Context",
-		running, d.fillOf(own))
+	return placementRefusal(steading.ReasonAllContextsFull, "all %d running contexts of the tenant are full: %s; back up and delete an environment, raise a context's spec.maxEnvironments, or apply another Context%s",
+		running, d.fillOf(own), d.platformAdvice())
+}
+
+// mayNamePlatform reports whether an environment may request the platform's cluster. With Fallback, it may while all the tenant's clusters
+// are draining, so that a tenant can move its environments off its last cluster.
+func (d *decider) mayNamePlatform() bool {
+	own, _ := d.contexts()
+	return d.Platform == steading.PlatformClusterAllowed ||
+		d.Platform != steading.PlatformClusterDenied && !slices.ContainsFunc(own, func(c Context) bool { return !c.Drain })
+}
+
+// platformAdvice returns a sentence for the end of a refusal if the platform's cluster is an alternative, and otherwise "".
+func (d *decider) platformAdvice() string {
+	if _, platform := d.contexts(); platform == nil || !d.mayNamePlatform() {
+		return ""
+	}
+	return ". To use the platform's own cluster, pass --on platform, or set spec.contextRef.name to platform"
 }
 
 // placeOnPlatform places the environment on the platform's cluster, if the tenant may use it.
@@ -108,14 +127,15 @@ func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.Pl
 		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has no context and may not use the platform's own cluster: apply a Context, or %s", d.Tenant, raise)
 	case d.Platform == steading.PlatformClusterDenied:
 		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s may not use the platform's own cluster: specify another context in spec.contextRef.name, or %s", d.Tenant, raise)
-	case d.Platform != steading.PlatformClusterAllowed && own > 0:
+	case !d.mayNamePlatform():
 		return placementRefusal(steading.ReasonPlatformDenied,
-			"tenant %s may use the platform's own cluster only if the tenant has no contexts, but it has %d: omit spec.contextRef, or %s", d.Tenant, own, raise)
+			"tenant %s may use the platform's own cluster only while it has no cluster, or all its clusters are draining: omit spec.contextRef, set spec.drain of its Contexts, or %s",
+			d.Tenant, raise)
 	case platform == nil:
 		return placementRefusal(steading.ReasonPlatformDenied, "the platform's own cluster does not accept environments: apply a Context")
 	case !d.room(*platform, v):
 		return placementRefusal(steading.ReasonContextFull,
-			"the platform's own cluster is full for tenant %s: it has %d of at most %d environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
+			"the platform's own cluster is full for tenant %s: it has %d of at most %d environments; back up and delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
 			d.Tenant, d.places[platform.Name], *platform.Max)
 	}
 	d.put(*platform, reason, v)

@@ -10,6 +10,9 @@ func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
 		return a
 	}
 	a.Environment = a.Request.PlanFor
+	if a.PlansMove() { // The moved environment is new.
+		return a
+	}
 	for i, other := range s.Applicants {
 		if other.Environment == a.Environment && !other.Leaving {
 			a.Granted, a.Seen, a.Down, a.Schedule = granted(i), other.Seen, other.Down, other.Schedule

@@ -7,7 +7,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
 func TestAStartNeedsThePreviousSizeUntilTheNamespaceIsLowered(t *testing.T) {
@@ -30,7 +29,7 @@ func TestARefusalIsTemporaryIfAShrinkingEnvironmentReleasesEnough(t *testing.T) 
 		a := asks("a", sized(sizeOf("4", "32Gi", "16Gi"))).holds("platform").reserves(sizeOf("4", "36Gi", "16Gi"))
 		b := asks("b", sized(sizeOf("4", memory, "16Gi"))).at(time.Second)
 		got := Decide(tenant(budget, with(a, b)))[1].Refusal
-		if got == nil || got.Temporary != want || strings.Contains(got.Message, claimstatus.AwaitsRoomPhrase) != want {
+		if got == nil || got.Temporary != want || strings.Contains(got.Message, "waiting for other environments") != want {
 			t.Errorf("%s: got %v, want a refusal that is temporary: %t", memory, got, want)
 		}
 	}

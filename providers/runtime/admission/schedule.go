@@ -35,6 +35,8 @@ type Timetable struct {
 	Idle bool
 	// Disposable is true for a preview and for the environment of a coding agent. Such an environment expires even if it is overdue.
 	Disposable bool
+	// Protected is true if the environment has deletion protection. Only the tenant's maxAge lets such an environment expire.
+	Protected bool
 	// Gate is the environment's gate configuration. Visited is the time of the last request through the gate.
 	Gate         v1alpha1.EdgeGate
 	Visited      time.Time
@@ -73,8 +75,8 @@ func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 	return s, Earliest(next, end)
 }
 
-// IsOverdue reports whether the expiry in a schedule status should have happened more than an hour ago.
-func IsOverdue(s *steading.ScheduleStatus, now time.Time) bool {
+// isOverdue reports whether the expiry in a schedule status should have happened more than an hour ago.
+func isOverdue(s *steading.ScheduleStatus, now time.Time) bool {
 	return s != nil && s.ExpiresAt != nil && !s.Is(steading.ScheduleExpired) && now.Sub(s.ExpiresAt.Time) > maxLateness
 }
 
@@ -82,7 +84,7 @@ func IsOverdue(s *steading.ScheduleStatus, now time.Time) bool {
 // is moved only once, so that a platform that is often down still removes its environments.
 func (t *Timetable) announceAgain(s *steading.ScheduleStatus) {
 	s.Overdue = t.Before != nil && t.Before.Overdue && s.ExpiresAt.Equal(t.Before.ExpiresAt)
-	if IsOverdue(s, t.Now) && !s.Overdue && !t.Disposable && !t.Request.Builder {
+	if isOverdue(s, t.Now) && !s.Overdue && !t.Disposable && !t.Request.Builder {
 		s.ExpiresAt = &metav1.Time{Time: t.Now.Add(expiryNotice).Truncate(time.Second)}
 		s.Overdue = true
 	}
@@ -96,6 +98,10 @@ func (t *Timetable) schedule() v1alpha1.ScheduleRequest {
 	}
 	if s.ExpireAt == nil {
 		s.ExpireAfter = cmp.Or(s.ExpireAfter, defaults.ExpireAfter)
+	}
+	if t.Protected {
+		s.ExpireAt = nil
+		s.ExpireAfter = ""
 	}
 	s.StopAfterIdle = atMost(cmp.Or(s.StopAfterIdle, defaults.StopAfterIdle), t.Policy.MaxIdle)
 	s.ExpireAfter = atMost(s.ExpireAfter, t.Policy.MaxAge)

@@ -76,7 +76,7 @@ func (a Applicant) servicesOverhead() steading.Resources {
 		all = all.Add(v1alpha1.LinkLimits())
 	}
 	for _, s := range stack.Services {
-		all = all.Add(a.overhead).Add(a.linkOverhead(s))
+		all = all.Add(a.overhead).Add(linkOverhead(s))
 	}
 	return all
 }
@@ -85,7 +85,7 @@ func (a Applicant) servicesOverhead() steading.Resources {
 func (a Applicant) servicesFloor() steading.Resources {
 	all := a.servicesOverhead()
 	for _, s := range a.requestedServices().Services {
-		all = all.Add(leastOf(s)).Add(a.leastLink(s))
+		all = all.Add(leastOf(s)).Add(leastLink(s))
 	}
 	return all
 }
@@ -118,7 +118,7 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 	parts := func(m measure, fixed func(v1alpha1.ServiceRequest) bool) []int64 {
 		var takers []participant
 		for i, s := range stack.Services {
-			t := participant{least: m.of(leastOf(s).Add(a.leastLink(s)))}
+			t := participant{least: m.of(leastOf(s).Add(leastLink(s)))}
 			if !fixed(s) {
 				t.weight = weights[s.Share]
 			}
@@ -127,7 +127,7 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 			}
 			for _, g := range had.GetServices() {
 				if g.Name == s.Name && g.Asked == granted[i].Asked {
-					t.had = m.of(a.grantedPod(s, g))
+					t.had = m.of(grantedPod(s, g))
 				}
 			}
 			takers = append(takers, t)
@@ -138,7 +138,7 @@ func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
 	memories := parts(memory, func(s v1alpha1.ServiceRequest) bool { return s.Memory != nil })
 	for i, s := range stack.Services {
 		g := &granted[i]
-		link := min(a.linkCPU(s, cpus[i]), cpus[i]-cpu.of(leastOf(s)))
+		link := min(linkCPU(s, cpus[i]), cpus[i]-cpu.of(leastOf(s)))
 		if link > 0 {
 			g.LinkCPU = new(millicores(link))
 		}

@@ -1,8 +1,6 @@
 package admission
 
 import (
-	"slices"
-
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -18,28 +16,26 @@ const linkDivisor, leastLinkCPU = 20, 10
 
 // sharesWithLink reports whether a service's link sidecar takes a part of the service's share of the CPU. A sidecar that forwards local
 // ports has v1alpha1.LinkLimits instead, because a lower limit would slow down the service's connections.
-func (a Applicant) sharesWithLink(s v1alpha1.ServiceRequest) bool {
-	return s.Linked && !s.Forwards && !a.fixedLinks
-}
+func sharesWithLink(s v1alpha1.ServiceRequest) bool { return s.Linked && !s.Forwards }
 
 // linkCPU returns the millicores of a service's link sidecar, if the pod has the given millicores. It returns zero if the pod's CPU is not
 // shared with a sidecar.
-func (a Applicant) linkCPU(s v1alpha1.ServiceRequest, pod int64) int64 {
-	if !a.sharesWithLink(s) {
+func linkCPU(s v1alpha1.ServiceRequest, pod int64) int64 {
+	if !sharesWithLink(s) {
 		return 0
 	}
 	return min(max(pod/linkDivisor/cpu.step*cpu.step, leastLinkCPU), cpu.of(v1alpha1.LinkLimits()))
 }
 
 // leastLink returns the minimum share of a service's pod that its link sidecar takes.
-func (a Applicant) leastLink(s v1alpha1.ServiceRequest) steading.Resources {
-	return steading.Resources{CPU: millicores(a.linkCPU(s, cpu.of(leastOf(s))))}
+func leastLink(s v1alpha1.ServiceRequest) steading.Resources {
+	return steading.Resources{CPU: millicores(linkCPU(s, cpu.of(leastOf(s))))}
 }
 
 // linkOverhead returns the resources of a service's link sidecar that do not depend on the service's share.
-func (a Applicant) linkOverhead(s v1alpha1.ServiceRequest) steading.Resources {
+func linkOverhead(s v1alpha1.ServiceRequest) steading.Resources {
 	switch {
-	case a.sharesWithLink(s):
+	case sharesWithLink(s):
 		return steading.Resources{Memory: v1alpha1.LinkLimits().Memory}
 	case s.Linked:
 		return v1alpha1.LinkLimits()
@@ -48,22 +44,14 @@ func (a Applicant) linkOverhead(s v1alpha1.ServiceRequest) steading.Resources {
 	}
 }
 
-// keepsFixedLinks reports whether the applicant keeps the sidecars of a grant from before v0.7.0, which each have v1alpha1.LinkLimits. It
-// keeps them until its containers or its size change, because changing a limit restarts the pod.
-func (d *decider) keepsFixedLinks(a Applicant) bool {
-	granted := a.grantedWorkspace().GetServices()
-	return len(granted) > 0 && !a.workspacePending() && sameSize(a.Granted.Grant.Caps, new(d.size(a))) &&
-		!slices.ContainsFunc(granted, func(g v1alpha1.GrantedService) bool { return g.LinkCPU != nil })
-}
-
 // grantedPod returns the part of an earlier grant that a service retains, including the CPU of its sidecar. A service whose sidecar has no
 // share yet retains no CPU: its pod restarts anyway, and its earlier limit may have been lowered to make room for a fixed sidecar.
-func (a Applicant) grantedPod(s v1alpha1.ServiceRequest, g v1alpha1.GrantedService) steading.Resources {
+func grantedPod(s v1alpha1.ServiceRequest, g v1alpha1.GrantedService) steading.Resources {
 	pod := steading.Resources{CPU: g.CPU, Memory: g.Memory}
 	switch {
 	case g.LinkCPU != nil:
 		return pod.Add(steading.Resources{CPU: *g.LinkCPU})
-	case a.sharesWithLink(s):
+	case sharesWithLink(s):
 		return steading.Resources{Memory: g.Memory}
 	default:
 		return pod
@@ -73,7 +61,7 @@ func (a Applicant) grantedPod(s v1alpha1.ServiceRequest, g v1alpha1.GrantedServi
 // leastLinks returns the minimum resources of all the services' sidecars.
 func (a Applicant) leastLinks() (all steading.Resources) {
 	for _, s := range a.requestedServices().Services {
-		all = all.Add(a.linkOverhead(s)).Add(a.leastLink(s))
+		all = all.Add(linkOverhead(s)).Add(leastLink(s))
 	}
 	return all
 }
@@ -86,7 +74,7 @@ func (a Applicant) stepForLinks(v *evaluation, granted []v1alpha1.GrantedService
 		if s.Linked {
 			pods++
 		}
-		all = all.Add(a.linkOverhead(s))
+		all = all.Add(linkOverhead(s))
 		if own := granted[i].LinkCPU; own != nil {
 			all.CPU.Add(*own)
 		}

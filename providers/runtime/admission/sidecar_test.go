@@ -85,20 +85,12 @@ func TestARefusalForStorageExplainsHowToNeedLess(t *testing.T) {
 	}
 }
 
-func TestSidecarsOfAnEarlierReleaseKeepTheirLimitUntilTheServicesChange(t *testing.T) {
+func TestAGrantWithFixedSidecarsIsDividedAgainAtTheNextDecision(t *testing.T) {
 	a := asks("dev", sized(sizeOf("2", "4Gi", "4Gi")))
 	splitFor(&a, "", linkedServices(13)...)
 	earlier := a.grantedWorkspace().GetServices()
 	for i := range earlier {
 		earlier[i].CPU, earlier[i].LinkCPU = resource.MustParse("50m"), nil
-	}
-	a.Granted.Request = v1alpha1.Request{} // Force a new decision, as a change of a component does.
-	splitFor(&a, "", linkedServices(13)...)
-	if a.Granted.Request.Workspace == nil {
-		t.Fatal("the request was not decided again")
-	}
-	if diff := cmp.Diff(earlier, a.grantedWorkspace().GetServices()); diff != "" {
-		t.Errorf("unchanged services would restart:\n%s", diff)
 	}
 	splitFor(&a, "", linkedServices(12)...)
 	if g := a.grantedWorkspace().GetServices()[0]; g.CPU.String() != "150m" || g.LinkCPU.String() != "10m" {

@@ -49,8 +49,6 @@ type State struct {
 	// ChartProblem explains why Chart is nil. If Chart is nil and ChartProblem is empty, the lookup is in progress, and requests that need
 	// the chart stay undecided.
 	ChartProblem string
-	// ChartFeatures are the features that Chart supports.
-	ChartFeatures []v1alpha1.ChartFeature
 	// Floor returns the minimum resources of the runtime chart, with or without the docker sidecar.
 	Floor func(docker bool) steading.Resources
 	// Applicants are the tenant's environments, in any order.
@@ -88,10 +86,9 @@ type Applicant struct {
 	Claimed time.Time
 	// Preview is true if the environment is the preview of a pull request. It only affects the messages of refusals.
 	Preview bool
-	Request v1alpha1.Request
-	// Features are the runtime chart's features that the request needs, oldest first. Functions up to v0.8.0 report none, and name only
-	// the newest feature in the request.
-	Features []v1alpha1.ChartFeature
+	// LastBackup names the last backup of a deleted environment with the same name, if the applicant must not start without its data.
+	LastBackup string
+	Request    v1alpha1.Request
 	// Leaving is true if the environment is being deleted or has expired. Such an environment gets no new grant. Its allocation counts
 	// towards resource totals and its context's capacity, but not towards the quota's maxEnvironments.
 	Leaving bool
@@ -104,6 +101,8 @@ type Applicant struct {
 	Components []Candidate
 	// Offers holds the responses received so far, by context name, to the query whether a context can run the class that NextClass returns.
 	Offers map[string]Offer
+	// Architectures is set for the plan of a move, once the lookups have finished.
+	Architectures *Architectures
 	// Image is the image to run on a machine. It is nil during the lookup, or if ImageProblem is set.
 	Image        *steading.ChosenImage
 	ImageProblem string
@@ -116,6 +115,8 @@ type Applicant struct {
 	// Resting is like Down, but also counts a Release as stopped if the Release was never deployed, or if its update failed while it was
 	// stopped.
 	Resting bool
+	// StopRefused is true if the runtime's Release cannot stop, because its chart is refused.
+	StopRefused bool
 	// Seen is the workspace status that the runtime's Release reports.
 	Seen v1alpha1.WorkspaceObservation
 
@@ -125,8 +126,6 @@ type Applicant struct {
 	overhead steading.Resources
 	// minVolume is the class's minimum volume size.
 	minVolume steading.Bytes
-	// fixedLinks is true if the services' link sidecars keep the fixed limits of a grant from before v0.7.0.
-	fixedLinks bool
 }
 
 // A Candidate is a requested component with the result of its chart lookup.

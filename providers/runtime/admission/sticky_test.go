@@ -220,7 +220,7 @@ func TestAPlanMatchesTheRealDecision(t *testing.T) {
 			tenant(limit(0), with(asks("dev", dryRun))),
 			[]string{
 				`place on context "platform" (PlatformFallback), as environment 1`,
-				"refuse (EnvironmentLimitReached): tenant acme has 0 of at most 0 environments: delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
+				"refuse (EnvironmentLimitReached): tenant acme has 0 of at most 0 environments: back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
 			},
 		},
 		"Record": {
@@ -310,7 +310,7 @@ func TestDecidingTwiceChangesNothing(t *testing.T) {
 // The refusal suggests the environment's current size. That size is always allowed, even if the remaining quota is below the minimum size.
 func TestARefusalNamesTheSizeThatItHas(t *testing.T) {
 	const want = "the total cpu of tenant acme would be 16 (16 for this environment and 0 for 0 others), which exceeds the quota of 3 by 13: " +
-		"set spec.size.cpu to the current 4 or less, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"
+		"set spec.size.cpu to the current 4 or less, back up and delete an environment, or ask the operator to raise the Tenant's spec.quota.total.cpu"
 	r := Decide(tenant(with(asks("dev").holds("platform").now(noSize)), total("3", "72Gi", "144Gi")))[0].Refusal
 	if r == nil || r.Message != want {
 		t.Errorf("refusal %+v", r)

@@ -17,12 +17,16 @@ func (a Applicant) expired() bool { return a.Schedule.Is(steading.ScheduleExpire
 // givenBack reports whether the applicant has released its CPU, memory and extended resources for other environments to use.
 func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
-// StopAndStart updates the allocations of environments that have stopped or are waiting to start. Call it before [Decide], so that starts
-// take priority over new requests.
+// StopAndStart updates the allocations of environments that have stopped, are waiting to start, or have a chart that cannot be deployed.
+// Call it before [Decide], so that starts take priority over new requests.
 func (s *State) StopAndStart() {
 	var starting []*Applicant
 	for i := range s.Applicants {
-		switch a := &s.Applicants[i]; {
+		a := &s.Applicants[i]
+		if s.mustLeaveChart(*a) {
+			a.Granted.Grant.Chart = s.Chart.DeepCopy()
+		}
+		switch {
 		case !a.Placed(), a.Paused:
 		case a.expired() && a.Down:
 			// An expired environment never starts again, so it needs no reservation under any policy. Its deletion can wait indefinitely

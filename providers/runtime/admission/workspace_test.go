@@ -22,8 +22,8 @@ func runs(image, home string) func(*v1alpha1.Request) {
 
 // shareOf runs admission for the applicant and stores the grant in the applicant. It returns the runtime's share of the resources, or the
 // reason for the refusal.
-func shareOf(a *Applicant, edit ...func(*State)) string {
-	s := tenant(append(edit, with(*a))...)
+func shareOf(a *Applicant) string {
+	s := tenant(with(*a))
 	s.AllowedImages, s.Docker = []string{"docker.io/library"}, steading.DockerAllowed
 	d := Decide(s)[0]
 	if a.Granted = d.Granted; d.Refusal != nil {
@@ -49,9 +49,6 @@ func TestTheRuntimeGetsTheRemainingResources(t *testing.T) {
 		if got := shareOf(&a); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
-	}
-	if got := shareOf(new(asks("dev", runs("node", ""))), func(s *State) { s.ChartFeatures = nil }); got != "ChartNotResolved" {
-		t.Errorf("with a chart that knows no workspaces: %s", got)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/internal/chartfeatures"
+	"github.com/steading-dev/steading/internal/runtimechart"
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
@@ -22,32 +23,22 @@ const maxFile = 256 << 10
 
 var errNoFile = errors.New("the chart has no such file")
 
-// Features returns the features that the runtime chart in archive supports.
-func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
+// Features returns the features that the runtime chart in archive lists in its annotation. It returns an [IncompatibleError] if the chart
+// is too old to deploy.
+func Features(archive []byte) (features []v1alpha1.ChartFeature, _ error) {
 	annotations, err := Annotations(archive)
 	if err != nil {
 		return nil, err
 	}
-	list, declared := annotations[v1alpha1.AnnotationSupports]
-	if !declared {
-		return undeclaredFeatures(archive)
+	for name := range strings.SplitSeq(annotations[v1alpha1.AnnotationSupports], ",") {
+		features = append(features, v1alpha1.ChartFeature(strings.TrimSpace(name)))
 	}
-	return chartfeatures.Parse(list), nil
-}
-
-// undeclaredFeatures returns the features of runtime chart versions 0.1.0 and 0.2.0, which have no annotation that lists them. It
-// distinguishes the two versions by whether values.yaml has the key workspace.
-func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
-	var values struct {
-		Workspace json.RawMessage `json:"workspace"`
+	if !slices.Contains(features, v1alpha1.FeatureSingleCopy) {
+		return nil, &IncompatibleError{fmt.Sprintf("the runtime chart is too old, because its annotation %s does not include %s: "+
+			"ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later",
+			v1alpha1.AnnotationSupports, v1alpha1.FeatureSingleCopy, runtimechart.Oldest)}
 	}
-	if err := decode(archive, "values.yaml", &values); err != nil && !errors.Is(err, errNoFile) {
-		return nil, err
-	}
-	if values.Workspace == nil {
-		return nil, nil
-	}
-	return []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}, nil
+	return features, nil
 }
 
 // images returns the images of Steading's in-pod agent and of the docker sidecar, from a runtime chart's values.
@@ -104,19 +95,18 @@ func decode(archive []byte, file string, into any) error {
 	}
 }
 
-// ForPods reads the runtime chart's settings for the pods that the provider builds. The result is empty if the chart does not support
-// FeatureWorkloads. If agentImage is empty, the chart's image repository for the in-pod agent is used.
+// ForPods reads the runtime chart's settings for the pods that the provider builds. If agentImage is empty, the chart's image repository
+// for the in-pod agent is used.
 func ForPods(archive []byte, agentImage string) (stackpods.Chart, error) {
-	features, err := Features(archive)
-	if err != nil || !slices.Contains(features, v1alpha1.FeatureWorkloads) {
-		return stackpods.Chart{}, err
-	}
 	var chart struct {
 		Name    string `json:"name"`
 		Version string `json:"version"`
 	}
-	var values json.RawMessage
-	if err := errors.Join(decode(archive, "Chart.yaml", &chart), decode(archive, "values.yaml", &values)); err != nil {
+	if err := decode(archive, "Chart.yaml", &chart); err != nil {
+		return stackpods.Chart{}, err
+	}
+	values := json.RawMessage("{}")
+	if err := decode(archive, "values.yaml", &values); err != nil && !errors.Is(err, errNoFile) {
 		return stackpods.Chart{}, err
 	}
 	return stackpods.ChartOf(chart.Name, chart.Version, values, agentImage)

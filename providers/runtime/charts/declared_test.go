@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -26,24 +27,19 @@ func archiveOf(t *testing.T, files map[string]string) []byte {
 	return archive.Bytes()
 }
 
-func TestFeatures(t *testing.T) {
-	const unannotated, workspace = "name: runtime", "workspace: {enabled: false}"
+func TestAChartWithoutSingleCopyIsTooOld(t *testing.T) {
 	supports := func(list string) string { return fmt.Sprintf("annotations: {steading.dev/supports: %q}", list) }
-	for name, tc := range map[string]struct {
-		files map[string]string
-		want  string
-	}{
-		"Declared":        {map[string]string{"Chart.yaml": supports("workspace, docker-like,")}, "[workspace docker-like]"},
-		"DeclaredNothing": {map[string]string{"Chart.yaml": supports(""), "values.yaml": workspace}, "[]"},
-		"Chart0.2.0":      {map[string]string{"Chart.yaml": unannotated, "values.yaml": workspace}, "[workspace]"},
-		"Chart0.1.0":      {map[string]string{"Chart.yaml": unannotated, "values.yaml": "docker: {workspace: a}"}, "[]"},
-		"Subchart":        {map[string]string{"Chart.yaml": unannotated, "charts/a/values.yaml": workspace}, "[]"},
-	} {
-		if have, err := Features(archiveOf(t, tc.files)); err != nil || fmt.Sprint(have) != tc.want {
-			t.Errorf("%s: have %v, %v, want %s", name, have, err, tc.want)
+	have, err := Features(archiveOf(t, map[string]string{"Chart.yaml": supports("workspace, single-copy")}))
+	if want := "[workspace single-copy]"; err != nil || fmt.Sprint(have) != want {
+		t.Errorf("have %v, %v, want %s", have, err, want)
+	}
+	for _, old := range []string{"name: runtime", supports("workspace,docker-like")} {
+		_, err := Features(archiveOf(t, map[string]string{"Chart.yaml": old}))
+		if !errors.As(err, new(*IncompatibleError)) || !strings.Contains(err.Error(), "set runtimeChart.version of the ClusterProviderConfig to 0.8.0 or later") {
+			t.Errorf("%s: got %v, want an error with the remedy", old, err)
 		}
 	}
-	if _, err := Features(archiveOf(t, map[string]string{"values.yaml": workspace})); err == nil {
+	if _, err := Features(archiveOf(t, map[string]string{"values.yaml": "{}"})); err == nil {
 		t.Error("an archive without Chart.yaml passes for a chart")
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // Release is the version of Steading.
-const Release = "v0.10.0"
+const Release = "v0.11.0"
 
 // An IncompatibleError means that a chart is incompatible with this version of Steading. Retrying does not help.
 type IncompatibleError struct{ Why string }

@@ -54,8 +54,11 @@ func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved
 	return f.runtimeOf(ctx, tenant, archive, s, r)
 }
 
-// runtimeOf computes the runtime chart's minimum size, with and without docker, and reads its features.
+// runtimeOf computes the runtime chart's minimum size, with and without docker. It rejects a chart that is too old.
 func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s Source, r Resolved) (Resolved, error) {
+	if _, err := Features(archive); err != nil {
+		return Resolved{}, err
+	}
 	pods, err := ForPods(archive, "")
 	if err != nil {
 		return Resolved{}, errors.Wrapf(err, "cannot determine the resource requirements of chart %s version %s", s.Repository, s.Version)
@@ -73,10 +76,8 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s
 			return Resolved{}, errors.Wrapf(err, "cannot determine the resource requirements of chart %s version %s", s.Repository, s.Version)
 		}
 	}
-	if r.Images, err = images(archive); err == nil {
-		r.Features, err = Features(archive)
-	}
-	return r, errors.Wrapf(err, "cannot determine which features chart %s version %s supports", s.Repository, s.Version)
+	r.Images, err = images(archive)
+	return r, errors.Wrapf(err, "cannot determine the images of chart %s version %s", s.Repository, s.Version)
 }
 
 // componentOf computes a component's resource needs from the values in the Environment. Values from Secrets are not available here, so it

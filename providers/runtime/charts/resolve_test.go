@@ -48,7 +48,7 @@ spec:
 // pushed starts a registry and pushes a chart with one template to it.
 func pushed(t *testing.T, template string) (source Source, digest string) {
 	t.Helper()
-	return pushedWith(t, template, nil)
+	return pushedWith(t, template, map[string]string{v1alpha1.AnnotationSupports: "single-copy"})
 }
 
 func pushedWith(t *testing.T, template string, annotations map[string]string) (source Source, digest string) {
@@ -110,7 +110,7 @@ func TestAChartsMinimumSteadingVersionIsEnforced(t *testing.T) {
 	for oldest, want := range map[string]string{
 		Release: "", "0.1": "", "v99.1.0": "needs Steading v99.1.0 or later, but the platform runs " + Release, "soon": `is "soon", which is not a version`,
 	} {
-		source, _ := pushedWith(t, deployment, map[string]string{v1alpha1.AnnotationMinVersion: oldest})
+		source, _ := pushedWith(t, deployment, map[string]string{v1alpha1.AnnotationMinVersion: oldest, v1alpha1.AnnotationSupports: "single-copy"})
 		for _, source.Values = range []string{"", "{}"} {
 			_, err := c.Resolve(t.Context(), "acme", source)
 			if unfit := errors.As(err, new(*IncompatibleError)); want == "" && err != nil || want != "" && (!unfit || !strings.Contains(err.Error(), want)) {
@@ -122,6 +122,7 @@ func TestAChartsMinimumSteadingVersionIsEnforced(t *testing.T) {
 
 func TestResolveErrorsNameTheCause(t *testing.T) {
 	source, _ := pushed(t, "apiVersion: batch/v1\nkind: Job\nmetadata: {name: j}")
+	outdated, _ := pushedWith(t, deployment, nil)
 	absent := source
 	absent.Version = "2.0.0"
 	secret := source
@@ -136,6 +137,7 @@ func TestResolveErrorsNameTheCause(t *testing.T) {
 		want   string
 	}{
 		"NotToBeCounted": {"A chart whose needs cannot be told is not deployed.", source, "cannot determine the resource requirements of chart " + source.Repository + " version 1.0.0"},
+		"TooOld":         {"The operator has not raised the version.", outdated, "the runtime chart is too old"},
 		"NoSuchVersion":  {"The registry's own words.", absent, "has no such version"},
 		"NoSecret":       {"The Secret is named, and who names it.", secret, `cannot get Secret pull, the ClusterProviderConfig's pullSecretRef`},
 		"BrokenSecret":   {"Also when it holds no credential.", broken, `cannot read Secret broken, the ClusterProviderConfig's pullSecretRef`},

@@ -22,14 +22,12 @@ type Source struct {
 	Values string
 }
 
-// Resolved holds the digest of a chart, and the requirements and features that were read from the chart.
+// Resolved holds the digest of a chart, and the requirements that were read from the chart.
 type Resolved struct {
 	// Digest of the chart's manifest.
 	Digest string
 	// Floor is the chart's minimum resources. DockerFloor is the minimum with the docker sidecar.
 	Floor, DockerFloor steading.Resources
-	// Features that the runtime chart supports.
-	Features []v1alpha1.ChartFeature
 	// Images are the images that the runtime chart runs in addition to the runtime image.
 	Images []string
 	// Needs holds the resource needs of a component's chart. If they cannot be computed, NeedsProblem holds the reason.

@@ -46,6 +46,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (framework
 	if e.stored, err = e.readStored(ctx, mg); err != nil {
 		return framework.Unknown, err
 	}
+	mg.Status.AtProvider.RejectedCredential = ""
 	if meta.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)
 	}
@@ -71,6 +72,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (framework
 	wrong, err = e.evaluateOffer(ctx, mg, of, wrong)
 	if err != nil {
 		return framework.Unknown, err
+	}
+	if wrong != nil && of != nil {
+		mg.Status.AtProvider.RejectedCredential = of.source
 	}
 	return e.outcome(ctx, mg, wrong)
 }
@@ -173,26 +177,25 @@ func (e *external) evaluateOffer(ctx context.Context, mg *v1alpha1.Cluster, of *
 		return wrong, nil
 	}
 	s := e.try(mg, of)
-	switch {
-	case e.stored.moves(of):
-		if p, err := e.refuseMove(ctx, mg, of); p != nil || err != nil {
-			return p, err
-		}
-	case of.endpoint.sameConnection(e.stored.endpoint):
+	switch moves := e.stored.moves(of); {
+	case !moves && of.endpoint.sameConnection(e.stored.endpoint):
 		if e.stored.secret.DeletionTimestamp != nil {
 			e.proof = of // The stored Secret is being deleted, so recreate it.
 		}
 		err := e.observeGuard(ctx, mg)
 		e.retryGuard()
 		return nil, err
-	}
-	if !s.tried {
+	case !s.tried:
 		return nil, e.awaitProbe(mg)
+	case s.problem != nil:
+		return s.problem, nil
+	case moves:
+		if p, err := e.refuseMove(ctx, mg, of); p != nil || err != nil {
+			return p, err
+		}
 	}
-	if s.up() {
-		e.proof = of
-	}
-	return s.problem, nil
+	e.proof = of
+	return nil, nil //nolint:nilnil // The offer can be used.
 }
 
 // awaitProbe keeps the status from reporting success for an offer that has not been probed yet. The monitor enqueues the Cluster when it
@@ -205,7 +208,7 @@ func (e *external) awaitProbe(mg *v1alpha1.Cluster) error {
 	return nil
 }
 
-// refuseMove rejects a change to a different server URL or cluster while environments are on the current cluster.
+// refuseMove rejects a change to a different cluster while environments are on the current cluster.
 func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *offer) (*UnreachedError, error) {
 	standing, err := e.dependents(ctx, mg)
 	if err != nil || len(standing.names) == 0 {
@@ -213,12 +216,15 @@ func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *off
 	}
 	on := slices.Concat(standing.staying, standing.leaving)
 	slices.Sort(on)
-	if of.endpoint.Server == e.stored.endpoint.Server {
-		return problem(steading.ReasonContextImmutable, "the cluster at %s is not the cluster that runs the context's environments: %s; point the URL at the original cluster again, or delete the environments (abandon them if their cluster no longer exists)",
-			of.endpoint.Server, slices.Compact(on)), nil
+	if !e.stored.isOther(of.cluster) {
+		return problem(steading.ReasonContextImmutable, "cannot verify that the cluster at %s is the cluster that runs the context's environments: %s; "+
+			"allow the credential to read the namespace kube-system at the previous URL %s, and then change spec.server",
+			of.endpoint.Server, slices.Compact(on), e.stored.endpoint.Server), nil
 	}
-	return problem(steading.ReasonContextImmutable, "spec.server cannot be changed from %s while environments are on the context: %s; delete the environments, or revert spec.server",
-		e.stored.endpoint.Server, slices.Compact(on)), nil
+	return problem(steading.ReasonContextImmutable, "the cluster at %s is not the cluster that runs the context's environments: %s; "+
+		"point spec.server at the original cluster, or register the new cluster under another name and run kubectl steading move. "+
+		"If the original cluster is lost, have an operator abandon the environments, and clone them from their backups",
+		of.endpoint.Server, slices.Compact(on)), nil
 }
 
 // outcome returns Observe's result for a Cluster that has a stored credential.

@@ -152,7 +152,7 @@ func TestABrokenChangeIsNeverReportedAsSuccessful(t *testing.T) {
 	}
 }
 
-// A change of spec.server must be rejected even if the environments were just placed, and the count in the status does not include them
+// A change to another cluster must be rejected even if the environments were just placed, and the count in the status does not include them
 // yet.
 func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	w := newWorld(t, append(on("edge")[:2], tokenIn("edge-admin", goodToken))...)
@@ -162,9 +162,11 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 		mg.Spec.ForProvider.Server, mg.Spec.ForProvider.CABundle = other.URL, other.ca.pem
 	})
 	refused := func(_ *v1alpha1.Cluster, err error) bool {
-		return err != nil && strings.Contains(err.Error(), "spec.server cannot be changed from "+w.server.URL+" while environments are on the context: bound")
+		return err != nil && strings.Contains(err.Error(), "the cluster at "+other.URL+" is not the cluster that runs the context's environments: bound")
 	}
-	w.until("refused", refused)
+	if o := w.until("refused", refused).Status.AtProvider; o.RejectedCredential == "" {
+		t.Errorf("the status does not report the rejection: %+v", o)
+	}
 	for _, o := range on("edge")[:2] {
 		if !refused(nil, w.reconcile()) {
 			t.Errorf("it moves, or does not say why not, before %s is gone", o.GetName())
@@ -176,6 +178,30 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	w.until("moved", func(mg *v1alpha1.Cluster, err error) bool {
 		return ready(mg, err) && string(w.kept().Data[keyServer]) == other.URL
 	})
+}
+
+func TestANewURLOfTheSameClusterKeepsTheEnvironments(t *testing.T) {
+	w := newWorld(t, append(on("edge"), tokenIn("edge-admin", goodToken))...)
+	w.until("ready", ready)
+	renamed := newAPIServer(t, nil)
+	renamed.uid = w.server.uid
+	renamed.answerWith(func(rw http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "" {
+			t.Error("the previous token was sent to the new URL")
+		}
+		renamed.usual(rw, r)
+	})
+	cert, key := renamed.ca.issue(t, nil)
+	w.put(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge-admin"}, Data: map[string][]byte{"tls.crt": cert, "tls.key": key}})
+	w.change(func(mg *v1alpha1.Cluster) {
+		mg.Spec.ForProvider.Server, mg.Spec.ForProvider.CABundle = renamed.URL, renamed.ca.pem
+	})
+	mg := w.until("at the new URL", func(mg *v1alpha1.Cluster, err error) bool {
+		return ready(mg, err) && string(w.kept().Data[keyServer]) == renamed.URL
+	})
+	if left := w.server.objects.count(); left != guardObjects || mg.Status.AtProvider.RejectedCredential != "" {
+		t.Errorf("%d guard objects are left at the previous URL, and the status is %s", left, describe(mg))
+	}
 }
 
 // When a Context moves to another cluster, the roles and policies are removed from the old cluster, or a warning reports that they remain.

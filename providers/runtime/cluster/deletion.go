@@ -81,6 +81,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 		if done, err := e.unguard(ctx, mg); err != nil || !done {
 			return err
 		}
+		e.warnUnclaimed(ctx, mg)
 	}
 	return e.clear(ctx, mg)
 }
@@ -104,7 +105,7 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing depe
 		return e.o.Claims.WaitingFor(ctx, claimOf(mg), fmt.Sprintf("waiting for the deletion of the environments on the context: %s", standing.leaving))
 	}
 	return e.blocked(ctx, mg, steading.ReasonWaitingForDependents, fmt.Sprintf(
-		"the context cannot be deleted while environments are on it: %s; delete them first", standing.staying))
+		"the context cannot be deleted while environments are on it: %s; move them to another context with kubectl steading move", standing.staying))
 }
 
 // unguard removes the context from the cluster's roles and admission policies. It reports whether the deletion can continue, because the
@@ -128,6 +129,7 @@ func (e *external) unguard(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 	return false, err // Retry, because no watch fires when the removal becomes possible.
 }
 
+// removeGuard removes the context's objects from the stored endpoint's cluster. A failed step does not skip the other steps.
 func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.seen.problem != nil {
 		return e.seen.problem
@@ -136,15 +138,18 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	if err != nil {
 		return err
 	}
+	var errs []error
+	for _, uninstall := range []func(context.Context, client.Client) error{gateconfig.Uninstall, egressproxy.RemoveNamespace} {
+		step, cancel := context.WithTimeout(ctx, requestTimeout)
+		// Ignore Forbidden: a credential that may not read these objects cannot have created them.
+		if err := uninstall(step, g.client); !kerrors.IsForbidden(err) {
+			errs = append(errs, err)
+		}
+		cancel()
+	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	for _, uninstall := range []func(context.Context, client.Client) error{gateconfig.Uninstall, egressproxy.RemoveNamespace} {
-		// Ignore Forbidden: a credential that may not read these objects cannot have created them.
-		if err := uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
-			return err
-		}
-	}
-	return g.remove(ctx)
+	return decisive(append(errs, g.remove(ctx)))
 }
 
 // abandoned reports whether an operator has abandoned the cluster. If the operator has not, it marks the deletion as blocked.
@@ -166,6 +171,14 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 func (e *external) warnLeftovers(ctx context.Context, mg *v1alpha1.Cluster, why string) {
 	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("Abandoned", errors.Errorf(
 		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.stored.endpoint.Server, why)))
+}
+
+// warnUnclaimed warns that the namespaces of abandoned environments remain on the cluster. Their volumes may hold the only copy of the data.
+func (e *external) warnUnclaimed(ctx context.Context, mg *v1alpha1.Cluster) {
+	if left := mg.Status.AtProvider.Unclaimed.GetNamespaces(); len(left) > 0 {
+		e.o.Claims.Event(ctx, claimOf(mg), event.Warning("Abandoned", errors.Errorf(
+			"the namespaces of abandoned environments are left on %s, with their volumes: %s", e.stored.endpoint.Server, framework.Standing(left))))
+	}
 }
 
 // clear deletes the Cluster's objects on the control plane. The stored credential is deleted last, so that the Cluster still counts as

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -114,6 +115,56 @@ func TestDeletionLeavesNothing(t *testing.T) {
 	}
 	if len(w.c.monitors.byCluster) != 0 || !w.c.informed.Empty() || len(w.c.registered.keys) != 0 {
 		t.Error("something is still held for the cluster")
+	}
+}
+
+// withEgressNamespace makes the cluster serve an empty namespace for egress proxies. deletion is the status code of its deletion.
+func (w *world) withEgressNamespace(deletion int) (deleted *atomic.Bool) {
+	const path = "/api/v1/namespaces/" + names.EgressNamespace
+	deleted = &atomic.Bool{}
+	w.server.answerWith(func(rw http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.URL.Path == path+"/services":
+			reply(rw, http.StatusOK, corev1.ServiceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ServiceList"}, Items: []corev1.Service{}})
+		case r.URL.Path != path || deleted.Load():
+			w.server.usual(rw, r)
+		case r.Method == http.MethodDelete && deletion != http.StatusOK:
+			status(rw, deletion, metav1.StatusReasonInternalError, names.EgressNamespace, "failed calling webhook")
+		default:
+			deleted.Store(r.Method == http.MethodDelete)
+			reply(rw, http.StatusOK, corev1.Namespace{
+				TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"},
+				ObjectMeta: metav1.ObjectMeta{Name: names.EgressNamespace, Labels: map[string]string{names.LabelManagedBy: names.EgressNamespace}},
+			})
+		}
+	})
+	return deleted
+}
+
+func TestDeletionRemovesTheNamespaceOfEgressProxies(t *testing.T) {
+	w := newWorld(t, tokenIn("edge-admin", goodToken))
+	w.until("ready", ready)
+	deleted := w.withEgressNamespace(http.StatusOK)
+	w.delete()
+	w.until("gone", gone)
+	if events := w.recordedEvents(); !deleted.Load() || w.server.objects.count() != 0 || strings.Contains(events, "Abandoned") {
+		t.Errorf("namespace deleted: %t, %d guard objects, events %q", deleted.Load(), w.server.objects.count(), events)
+	}
+}
+
+func TestAFailedCleanupStepIsRetriedAndSkipsNoOtherStep(t *testing.T) {
+	w := newWorld(t, tokenIn("edge-admin", goodToken))
+	w.until("ready", ready)
+	w.withEgressNamespace(http.StatusInternalServerError)
+	w.delete()
+	w.until("blocked", blocked("TargetUnreachable", "failed calling webhook"))
+	if left := w.server.objects.count(); left != 0 {
+		t.Errorf("%d guard objects are left", left)
+	}
+	deleted := w.withEgressNamespace(http.StatusOK)
+	w.until("gone", gone)
+	if !deleted.Load() {
+		t.Error("the namespace was not deleted")
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -30,8 +32,12 @@ func (e *external) dependents(ctx context.Context, mg *v1alpha1.Cluster) (depend
 		if err != nil {
 			return dependents{}, errors.Wrap(err, "cannot list the resources that use the context")
 		}
-		for _, o := range objectsOf(l) {
-			found.add(o, p.Context)
+		err = apimeta.EachListItem(l, func(o runtime.Object) error {
+			found.add(o.(client.Object), p.Context) //nolint:forcetypeassert // The items are managed resources.
+			return nil
+		})
+		if err != nil {
+			return dependents{}, errors.Wrap(err, "cannot read the resources that use the context")
 		}
 	}
 	slices.Sort(found.names)
@@ -70,29 +76,6 @@ func contextOf(o client.Object) (context, kind string) {
 		return o.Spec.ForProvider.Context, v1alpha1.EdgeKind
 	}
 	return "", ""
-}
-
-func objectsOf(l client.ObjectList) []client.Object {
-	var all []client.Object
-	switch l := l.(type) {
-	case *v1alpha1.PlacementList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	case *v1alpha1.BoundaryList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	case *v1alpha1.ReleaseList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	case *v1alpha1.EdgeList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	}
-	return all
 }
 
 // toContext maps an object to the Cluster of the context that it is on.

@@ -7,6 +7,6 @@
 //
 // A new endpoint replaces the stored one only after a successful probe. Until then the condition Synced reports its problem.
 //
-// The UID of the namespace kube-system identifies a cluster, if the credential can read it. When server URLs are compared, letter case, a
-// trailing slash and the port 443 are ignored.
+// The UID of the namespace kube-system identifies a cluster, if the credential can read it, so a cluster can change its URL. The stored
+// credential is only ever sent to the stored URL. When server URLs are compared, letter case, a trailing slash and the port 443 are ignored.
 package cluster

@@ -47,7 +47,9 @@ func newGuardClient(cfg *rest.Config) (client.Client, error) {
 	} {
 		m.Add(k, meta.RESTScopeRoot)
 	}
-	m.Add(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, meta.RESTScopeNamespace)
+	for _, kind := range []string{"ConfigMap", "Service"} {
+		m.Add(schema.GroupVersionKind{Version: "v1", Kind: kind}, meta.RESTScopeNamespace)
+	}
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(clusterclient.Bounded)
 	cfg.QPS, cfg.Burst, cfg.Timeout = 50, 50, requestTimeout
@@ -128,10 +130,20 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 // foreign checks an existing object that this provider did not install, and returns an error unless its content matches want. For example,
 // a Steading installation on that cluster may have created the object.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
-	if !enforces(have, want) && !matchesEarlierRole(have, want) {
-		return errors.Errorf("%s %s already exists on the cluster with different content, and was not created by Steading: delete or rename it", want.GetKind(), want.GetName())
+	if enforces(have, want) {
+		return nil
 	}
-	return nil
+	remedy := "delete or rename it"
+	if want.GetKind() == "ClusterRole" {
+		remedy += ". If it belongs to an earlier release of Steading, " + howToUpdate(want)
+	}
+	return errors.Errorf("%s %s already exists on the cluster with different content, and was not created by Steading: %s", want.GetKind(), want.GetName(), remedy)
+}
+
+// howToUpdate returns the remedy for a role that the Context's credential may not update.
+func howToUpdate(role *unstructured.Unstructured) string {
+	return fmt.Sprintf("have the cluster's administrator run \"kubectl apply -f cluster/install/base/20-clusterrole-%s.yaml\" in the source of the platform's release",
+		strings.TrimPrefix(role.GetName(), "steading:"))
 }
 
 // enforces reports whether a role or a policy on the cluster has the rules of want. It ignores a policy's messages, so that rewording a
@@ -165,10 +177,10 @@ func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, 
 		if kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) {
 			return true
 		}
-		if kerrors.IsForbidden(err) {
-			if have, err := g.read(ctx, u); err == nil && matchesEarlierRole(have, u) {
-				continue
-			}
+		if kerrors.IsForbidden(err) && u.GetKind() == "ClusterRole" && u.GetResourceVersion() != "" {
+			// The remedy comes first, because the API server's message lists every rule, and is truncated in a condition.
+			f.add(u, errors.Wrapf(err, "the Context's credential may not update ClusterRole %s: %s", u.GetName(), howToUpdate(u)))
+			continue
 		}
 		f.add(u, errors.Wrapf(err, "cannot install %s %s", u.GetKind(), u.GetName()))
 	}
@@ -176,22 +188,23 @@ func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, 
 }
 
 // remove removes the context's annotation from each role and policy, and deletes the objects that no other context uses. It handles the
-// policies first, so that they cannot block the removal of the roles. It continues after an error, and returns the first error.
+// policies first, so that they cannot block the removal of the roles. It continues after an error, and returns the result of
+// [decisive].
 func (g guard) remove(ctx context.Context) error {
 	wanted, err := manifests()
 	if err != nil {
 		return err
 	}
 	slices.Reverse(wanted)
-	var first error
+	var errs []error
 	for _, want := range wanted {
 		have, err := g.read(ctx, want)
 		if err == nil && have != nil && have.GetLabels()[names.LabelManagedBy] == names.ManagedBy {
 			err = errors.Wrapf(client.IgnoreNotFound(g.withdraw(ctx, have)), "cannot remove %s %s", have.GetKind(), have.GetName())
 		}
-		first = cmp.Or(first, err)
+		errs = append(errs, err)
 	}
-	return first
+	return decisive(errs)
 }
 
 func (g guard) withdraw(ctx context.Context, have *unstructured.Unstructured) error {
@@ -263,12 +276,24 @@ func merged(from ...map[string]string) map[string]string {
 	return all
 }
 
-// refused returns the API server's message and true if err means that the request is forbidden or the kind is not served.
+// refused returns the API server's message and true if err means that the request is forbidden or the kind is not served. A kind
+// that is missing from the static REST mapper does not count, because the cluster has not received that request.
 func refused(err error) (string, bool) {
-	if kerrors.IsForbidden(err) || kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
+	if kerrors.IsForbidden(err) || kerrors.IsNotFound(err) {
 		return framework.CleanMessage(err.Error()), true
 	}
 	return "", false
+}
+
+// decisive returns the first error that a retry may resolve, or else the first error. A refusal therefore never prevents another step's
+// retry.
+func decisive(errs []error) error {
+	for _, err := range errs {
+		if _, final := refused(err); err != nil && !final {
+			return err
+		}
+	}
+	return cmp.Or(errs...)
 }
 
 func guardOf(mg *v1alpha1.Cluster, l *monitor) (guard, error) {

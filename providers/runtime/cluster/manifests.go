@@ -1,15 +1,14 @@
 package cluster
 
 import (
-	"bytes"
 	_ "embed" // The guard's manifests.
-	"io"
 	"slices"
 	"sync"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/steading-dev/steading/internal/yamlstream"
 )
 
 // guardManifests are the parts of cluster/install that registered clusters need too: the deployer and owner roles, and the admission
@@ -25,18 +24,6 @@ func manifests() ([]*unstructured.Unstructured, error) {
 }
 
 var parsed = sync.OnceValues(func() ([]*unstructured.Unstructured, error) {
-	var all []*unstructured.Unstructured
-	for d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(guardManifests), 4096); ; {
-		u := &unstructured.Unstructured{}
-		err := d.Decode(&u.Object)
-		if errors.Is(err, io.EOF) {
-			return all, nil
-		}
-		if err != nil {
-			return nil, errors.Wrap(err, "cannot read the manifests of the admission policies")
-		}
-		if len(u.Object) > 0 {
-			all = append(all, u)
-		}
-	}
+	all, err := yamlstream.Objects(guardManifests)
+	return all, errors.Wrap(err, "cannot read the manifests of the admission policies")
 })

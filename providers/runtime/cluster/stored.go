@@ -63,9 +63,12 @@ func (f identityCheck) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// moves reports whether an offer has a different server URL or cluster UID than the stored endpoint.
+// moves reports whether an offer may lead to another cluster than the stored endpoint. If a UID is unknown, the server URLs decide.
 func (k *storedOffer) moves(of *offer) bool {
-	return of.endpoint.Server != k.endpoint.Server || k.isOther(of.cluster)
+	if k.cluster == "" || of.cluster == "" {
+		return of.endpoint.Server != k.endpoint.Server
+	}
+	return of.cluster != k.cluster
 }
 
 // readStored returns the Cluster's stored endpoint, or nil.

@@ -12,7 +12,7 @@ import (
 
 const (
 	// execTimeout is long enough for an overloaded node to start a command. A timeout is costly: if the command that freezes a container
-	// gets no response, that container is restarted.
+	// gets no response, that container is copied while it runs, or is restarted.
 	execTimeout = 25 * time.Second
 	maxOutput   = 16 << 10
 )

@@ -122,7 +122,8 @@ func setup(mgr manager.Manager, o framework.Options, r flags) error {
 	if err := revocation.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled), release.SecretRenderer(renderer)); err != nil {
+	recordKey := release.NewRecordKeySource(mgr.GetAPIReader(), mgr.GetClient())
+	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled), release.SecretRenderer(renderer, recordKey)); err != nil {
 		return err
 	}
 	if err := edge.Setup(mgr, o, clusterSet); err != nil {
@@ -137,7 +138,7 @@ func setup(mgr manager.Manager, o framework.Options, r flags) error {
 	if err := notification.Setup(mgr, o); err != nil {
 		return err
 	}
-	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer, RollbackAfter: r.RollbackAfter}
+	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer, RecordKey: recordKey, RollbackAfter: r.RollbackAfter}
 	if r.ReadImages {
 		releases.Images = imageconfig.NewReader()
 	}

@@ -58,6 +58,9 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 		is.problem = problemf(steading.ReasonNotExposed, "hostnames under localhost need no certificate")
 	case !is.asked && byHTTP:
 		is.problem = problemf(steading.ReasonNoCertificate, "the platform gets certificates through HTTP-01 challenges, which work only on the platform's own cluster: give the ingress controller of context %s a certificate for *.%s, and set ingress.wildcardCertificate", p.Context, p.Exposure.Zone)
+	case !is.asked && p.Gate.NeedsLogin():
+		is.problem = problemf(steading.ReasonNoCertificate, "no certificate issuer is configured, and sign-in needs HTTPS, so the URLs work only if a load balancer has their certificate: "+
+			"ask the operator to set spec.certificates.issuerRef of %s %s to a cert-manager issuer%s", kind, key.Name, publicRemedy(p))
 	case !is.asked:
 		is.problem = problemf(steading.ReasonNoCertificate, "no certificate issuer is configured, so services use plain HTTP: ask the operator to set spec.certificates.issuerRef of %s %s to a cert-manager issuer", kind, key.Name)
 	case !installed:

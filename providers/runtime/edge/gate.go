@@ -59,7 +59,8 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	if g.wanted = p.Gate != nil || config.Gate != nil; config.Gate == nil {
 		kind, key := framework.ConfigRef(mg)
 		g.problem = problemf(steading.ReasonGateMissing,
-			"the auth proxy (gate) is disabled, so a URL cannot require sign-in or wake the environment: ask the operator to set spec.gate of %s %s", kind, key.Name)
+			"the auth proxy (gate) is disabled, so a URL cannot require sign-in or wake the environment: ask the operator to set spec.gate of %s %s%s",
+			kind, key.Name, publicRemedy(p))
 		return g, nil
 	}
 	image, err := gateconfig.ImageFor(ctx, e.system, config, p.Context)
@@ -74,7 +75,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 		}
 	}
 	if kerrors.IsForbidden(err) || stderrors.As(err, new(*framework.NotOursError)) {
-		g.problem = problemf(steading.ReasonGateMissing, "cannot install the auth proxy (gate) on the cluster of context %s: %s", p.Context, err)
+		g.problem = problemf(steading.ReasonGateMissing, "cannot install the auth proxy (gate) on the cluster of context %s: %s. Fix that cause%s", p.Context, err, publicRemedy(p))
 		return g, nil
 	}
 	if err != nil {
@@ -97,6 +98,14 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 			names.Gate, names.GateNamespace, p.Context)
 	}
 	return g, nil
+}
+
+// publicRemedy returns the second remedy for a URL that is not published because its cluster has no gate, or "".
+func publicRemedy(p v1alpha1.EdgeParameters) string {
+	if !p.Gate.NeedsLogin() {
+		return ""
+	}
+	return ", or publish the URL without sign-in by setting spec.expose.access to Public (--access Public)"
 }
 
 func installing(as client.Client, c ensure.Change) change {
@@ -134,7 +143,13 @@ func (e *external) observeRouting(ctx context.Context, mg *v1alpha1.Edge, pl *ta
 	if err != nil {
 		return err
 	}
+	withdraw, err := e.needsWithdrawal(ctx, p, pl, g)
+	if err != nil {
+		return err
+	}
 	switch {
+	case withdraw:
+		err = withdrawRoutes(ctx, mg, pl, in)
 	case g.routesThroughGate(p):
 		err = e.throughGate(ctx, mg, pl, g, services, in)
 	case p.Gate.NeedsLogin():

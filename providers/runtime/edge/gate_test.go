@@ -78,6 +78,9 @@ func TestALoginIsClosedWithoutAGate(t *testing.T) {
 	w.issue(mg)
 	mg.Spec.ForProvider.Gate = login
 	w.wantWay(mg, "GateMissing", "GateMissing", "")
+	if got := mg.Status.AtProvider.Exposed.Message; !strings.Contains(got, "set spec.gate") || !strings.Contains(got, "spec.expose.access to Public") {
+		t.Errorf("the message does not name both remedies: %s", got)
+	}
 	w.turnGateOn()
 	w.wantWay(mg, "GateDown", "GateDown", names.GateNamespace)
 	w.runGate(1)

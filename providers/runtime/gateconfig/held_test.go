@@ -8,8 +8,8 @@ import (
 
 func TestARestoreNeedsConfirmationFromEveryGatePod(t *testing.T) {
 	said := map[string]string{route.AnnotationHeld: "second", route.AnnotationHeldBy + "b": "first"}
-	if !Held(said, "second", 2) || Held(said, "third", 2) || Held(nil, "", 0) {
-		t.Error("the word of an earlier release's gate is misread")
+	if Held(said, "second", 2) || Held(said, "third", 2) || Held(nil, "", 0) {
+		t.Error("a confirmation that names no pod is accepted")
 	}
 	said[route.AnnotationHeldBy+"a"] = "second"
 	if Held(said, "second", 2) || !Held(said, "second", 1) {

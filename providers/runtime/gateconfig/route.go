@@ -41,6 +41,9 @@ func (e *Environment) Route() route.Route {
 	gate := cmp.Or(e.Gate, &v1alpha1.EdgeGate{Access: steading.AccessPublic})
 	r := route.Route{Access: route.Access(gate.Access), Restore: Restore(&e.Task)}
 	r.State, r.Message = e.state(gate)
+	if r.State == route.Blocked {
+		r.Reason, _ = e.obstacle()
+	}
 	if t := e.Placement.Status.AtProvider.Tenant; t != nil && gate.NeedsLogin() {
 		r.Owners = Subjects(t.Owners)
 		r.Team = Team(t.Team, e.Invited)
@@ -59,6 +62,7 @@ func (e *Environment) Route() route.Route {
 // visitors may read them, and condition messages can quote logs.
 func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	schedule := e.Placement.Status.AtProvider.Schedule
+	_, obstacle := e.obstacle()
 	switch {
 	case e.Placement.Spec.ForProvider.Request.Stopped:
 		return route.Stopped, "The environment was stopped by its owners."
@@ -71,21 +75,42 @@ func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	case schedule.Is(steading.ScheduleExpired):
 		return route.Stopped, "The environment has expired."
 	case schedule.Is(steading.ScheduleWaitingForRoom):
-		return route.Blocked, "The tenant does not have enough free quota. The environment starts when another environment stops."
+		return route.Blocked, obstacle
 	case e.Task.Status.AtProvider.PausedAt != nil:
 		return route.Starting, "The environment is paused for a backup."
 	case slices.ContainsFunc(e.Releases, serves):
-		return route.Running, ""
+		return route.Running, e.crash()
+	case obstacle != "":
+		return route.Blocked, obstacle
+	case slices.ContainsFunc(e.Releases, starts):
+		return route.Starting, "The environment's containers are starting."
+	default:
+		return route.Starting, "Preparing to start the environment."
+	}
+}
+
+// obstacle returns the reason why the environment cannot start, and its text for visitors. Both are empty if there is none.
+func (e *Environment) obstacle() (reason, message string) {
+	if s := e.Placement.Status.AtProvider.Schedule; s.Is(steading.ScheduleWaitingForRoom) {
+		return string(s.State), "The tenant does not have enough free quota."
 	}
 	for _, r := range e.Releases {
 		if cause := causeOf(r.Status.AtProvider); cause != "" {
-			return route.Blocked, cause
+			return r.Status.AtProvider.Reason, cause
 		}
 	}
-	if slices.ContainsFunc(e.Releases, starts) {
-		return route.Starting, "The environment's containers are starting."
+	return "", ""
+}
+
+// crash returns the text for visitors if a container of a deployed Release keeps crashing, and otherwise "". Requests are still forwarded,
+// because the other containers may respond.
+func (e *Environment) crash() string {
+	for _, r := range e.Releases {
+		if seen := r.Status.AtProvider; seen.Reason == string(steading.ReasonContainerCrashing) && seen.State != v1alpha1.ReleaseRolledBack {
+			return causes[seen.Reason]
+		}
 	}
-	return route.Starting, "Preparing to start the environment."
+	return ""
 }
 
 func starts(r v1alpha1.Release) bool {
@@ -103,6 +128,7 @@ var causes = map[string]string{
 	string(steading.ReasonContainerCrashing): "A container keeps crashing.",
 	string(steading.ReasonQuotaExceeded):     "The environment needs more resources than its size allows.",
 	string(steading.ReasonUnschedulable):     "No node has capacity for the environment yet.",
+	string(steading.ReasonVolumeUnbound):     "The cluster has not provisioned the environment's volumes.",
 }
 
 func causeOf(o v1alpha1.ReleaseObservation) string {

@@ -48,8 +48,19 @@ func TestTheGatesRouteReflectsTheEnvironmentsState(t *testing.T) {
 	} {
 		e := &Environment{}
 		tc.edit(e)
-		if r := e.Route(); r.State != tc.want || strings.Contains(r.Message, log) {
-			t.Errorf("%s: got %s, %q, want %s and no word of a condition", name, r.State, r.Message, tc.want)
+		if r := e.Route(); r.State != tc.want || (r.Reason != "") != (tc.want == route.Blocked) || strings.Contains(r.Message, log) {
+			t.Errorf("%s: got %s, %q, %q, want %s and no word of a condition", name, r.State, r.Reason, r.Message, tc.want)
+		}
+	}
+}
+
+func TestACrashAfterTheStartIsNamedAndRequestsAreStillForwarded(t *testing.T) {
+	for state, want := range map[v1alpha1.ReleaseState]string{v1alpha1.ReleaseFailed: "A container keeps crashing.", v1alpha1.ReleaseRolledBack: ""} {
+		release := v1alpha1.Release{}
+		release.Spec.ForProvider.Power = steading.PowerRunning
+		release.Status.AtProvider = v1alpha1.ReleaseObservation{State: state, Reason: "ContainerCrashing", Deployed: &v1alpha1.Deployed{Power: steading.PowerRunning}}
+		if r := (&Environment{Releases: []v1alpha1.Release{release}}).Route(); r.State != route.Running || r.Message != want {
+			t.Errorf("%s: got %s and %q, want Running and %q", state, r.State, r.Message, want)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/process"
@@ -73,25 +74,24 @@ type Init string
 // These are the values of Init.
 const (
 	NoInit Init = ""
-	// Agent uses Steading's in-pod agent as init, which starts the command that the Environment specifies.
+	// Agent uses Steading's in-pod agent as init, which starts the container's command.
 	Agent Init = "agent"
-	// Pause uses the pod's pause process as init. This does not depend on the image's command, which may differ in the version of the image
-	// on the node.
+	// Pause uses the pod's pause process as init. It works without knowing the image's command, but output that is written to
+	// /proc/1/fd/1 is lost.
 	Pause Init = "pause"
 )
 
-// InitFor chooses the init process for a container that runs this image with the settings r.
+// InitFor chooses the init process for a container that runs this image with the settings r. A container gets one by default, because a
+// backup cannot freeze a container's first process.
 func (f Facts) InitFor(r steading.Service) Init {
 	line := f.CommandOf(r)
-	switch asked := r.Init != nil; {
-	case asked && !*r.Init:
+	switch wanted := ptr.Deref(r.Init, len(line) > 0 && !process.HasInit(line)); {
+	case !wanted:
 		return NoInit
-	case len(r.Command) > 0 && (asked || !process.IsInit(line)):
+	case len(line) > 0:
 		return Agent
-	case asked, len(r.Command) == 0 && len(line) > 0 && process.WantsInit(line):
-		return Pause
 	default:
-		return NoInit
+		return Pause
 	}
 }
 

@@ -70,13 +70,17 @@ func TestInitFor(t *testing.T) {
 		runtime steading.Runtime
 		want    Init
 	}{
-		"an interpreter":      {node, steading.Runtime{}, Pause},
-		"other arguments":     {node, steading.Runtime{Args: []string{"postgres"}}, NoInit},
-		"an unknown image":    {Facts{}, steading.Runtime{Args: []string{"bash"}}, NoInit},
-		"asked for":           {Facts{}, steading.Runtime{Init: new(true)}, Pause},
-		"a command":           {Facts{}, steading.Runtime{Command: []string{"sleep"}}, Agent},
-		"a command, declined": {node, steading.Runtime{Command: []string{"sleep"}, Init: new(false)}, NoInit},
-		"s6-overlay":          {node, steading.Runtime{Command: []string{"/init"}}, NoInit},
+		"an interpreter":                  {node, steading.Runtime{}, Agent},
+		"other arguments":                 {node, steading.Runtime{Args: []string{"postgres"}}, Agent},
+		"declined":                        {node, steading.Runtime{Init: new(false)}, NoInit},
+		"an image with tini":              {Facts{Entrypoint: []string{"/usr/bin/tini", "--"}, Cmd: []string{"node"}}, steading.Runtime{}, NoInit},
+		"an image with s6-overlay":        {Facts{Entrypoint: []string{"/init"}}, steading.Runtime{}, NoInit},
+		"asked for, with a known command": {node, steading.Runtime{Init: new(true)}, Agent},
+		"an unknown image":                {Facts{}, steading.Runtime{Args: []string{"bash"}}, NoInit},
+		"asked for":                       {Facts{}, steading.Runtime{Init: new(true)}, Pause},
+		"a command":                       {Facts{}, steading.Runtime{Command: []string{"sleep"}}, Agent},
+		"a command, declined":             {node, steading.Runtime{Command: []string{"sleep"}, Init: new(false)}, NoInit},
+		"s6-overlay":                      {node, steading.Runtime{Command: []string{"/init"}}, NoInit},
 	} {
 		if have := tc.facts.InitFor(tc.runtime.Container().Service); have != tc.want {
 			t.Errorf("%s: have %q, want %q", name, have, tc.want)

@@ -11,32 +11,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
-// Values returns the Helm values for a runtime chart with the given features. The values depend on the features, because each chart
-// version rejects unknown values. The parameter "own" holds the values of a hand-written Release, and is nil for the Release of an
-// Environment.
+// Values returns the Helm values for a runtime chart with the given features. The parameter "own" holds the values of a hand-written
+// Release, and is nil for the Release of an Environment.
 func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
-	if !slices.Contains(features, v1alpha1.FeatureSingleCopy) {
-		in.Convert = to07
-	}
-	if !slices.Contains(features, v1alpha1.FeatureTrustStores) { // Before chart 0.8.0, only variables refer to the CA.
-		in.Site.ProxyCA = ""
+	if !slices.Contains(features, v1alpha1.FeatureDefaultInit) {
+		in.DelayIdle = true
+		in.ChooseInit = initOf010
+		in.PassHomeSize = true
+		in.WaitInInit = true
 	}
 	in.NoRevisionKey = !slices.Contains(features, v1alpha1.FeatureRevisionKey)
-	switch {
-	case slices.Contains(features, v1alpha1.FeatureComposeLike): // Chart 0.5.0 or later.
-		if err := override(&in, own); err != nil {
-			return nil, err
-		}
-	case !slices.Contains(features, v1alpha1.FeatureDockerLike):
-		return stackpods.Map(valuesOf02(in))
-	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // Chart 0.4.0 still has the templates that read hand-written values.
-		v, err := valuesOf03(inputOf04(in))
-		if err != nil {
-			return nil, err
-		}
-		return stackpods.Map(v)
-	default:
-		in = inputOf04(in)
+	if err := override(&in, own); err != nil {
+		return nil, err
 	}
 	v, err := stackpods.Build(in)
 	if err != nil {

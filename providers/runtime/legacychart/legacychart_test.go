@@ -24,10 +24,8 @@ var update = flag.Bool("update", false, "write the golden files that are missing
 
 // charts maps each released chart version to its features.
 var charts = map[string][]v1alpha1.ChartFeature{
-	"0.2.0": {"workspace"},
-	"0.3.0": {"workspace", "docker-like", "services"},
-	"0.4.0": {"workspace", "docker-like", "services", "workloads"},
-	"0.7.0": {"workspace", "docker-like", "services", "workloads", "compose-like", "lifecycle-hooks", "retries", "unset-env", "ulimits", "docker-resolver"},
+	"0.8.0":  {"single-copy"}, // The chart 0.9.0 has the same features.
+	"0.10.0": {"single-copy", "revision-key"},
 }
 
 const (
@@ -108,7 +106,6 @@ var traits = []struct {
 		in.VariablesVersion = "1"
 	}},
 	{"docker", func(_ *testing.T, in *stackpods.Input) { in.Docker = true }},
-	{"stopped", func(_ *testing.T, in *stackpods.Input) { in.Stopped = true }},
 	{"restarts", func(_ *testing.T, in *stackpods.Input) {
 		in.Restarts = v1alpha1.Restarts{Asked: map[string]string{"migrate": "noon", "web": "noon"}, Held: map[string]string{"cache": "noon"}}
 	}},
@@ -123,6 +120,15 @@ var traits = []struct {
 				in.Facts[c.Name] = imageconfig.Facts{Image: c.Image, Digest: "sha256:aa", Cmd: []string{"serve"}, Volumes: []string{"/var/lib/" + c.Name}}
 			}
 		}
+	}},
+	{"unlinked", func(_ *testing.T, in *stackpods.Input) { // A pod with a sidecar never has a quick start.
+		services := in.Workspace.Stack.Services
+		services[0].Aliases = nil
+		services[3].Localhost = nil
+	}},
+	{"inits", func(_ *testing.T, in *stackpods.Input) { // Two services get the pause process as init.
+		in.Facts["web"] = imageconfig.Facts{Image: "shop:1", Digest: "sha256:aa", Cmd: []string{"node"}}
+		in.Workspace.Stack.Services[1].Init = new(true)
 	}},
 }
 
@@ -157,20 +163,18 @@ func inputOf(t *testing.T, name string) stackpods.Input {
 	for _, c := range in.Workspace.Containers() {
 		in.Settings[c.Name], _ = stackpods.SettingsOf(c, secrets)
 	}
-	if strings.Contains(name, "scratch") {
-		in.Facts["migrate"] = imageconfig.Of(map[string]string{imageconfig.Annotation: `{"image":"shop:1","digest":"sha256:aa","noCommand":true}`})
-	}
 	if strings.Contains(name, "quick") {
-		prepare(t, &in)
+		chart, _, _ := strings.Cut(name, "-")
+		prepare(t, &in, charts[chart])
 	}
 	return in
 }
 
-// prepare records a full start of each pod under the chart 0.4.0.
-func prepare(t *testing.T, in *stackpods.Input) {
+// prepare records a full start of each pod under a chart with the given features.
+func prepare(t *testing.T, in *stackpods.Input, features []v1alpha1.ChartFeature) {
 	t.Helper()
 	var full stackpods.Values
-	if err := json.Unmarshal(valuesOf(t, *in, charts["0.4.0"], nil), &full); err != nil {
+	if err := json.Unmarshal(valuesOf(t, *in, features, nil), &full); err != nil {
 		t.Fatal(err)
 	}
 	in.Starts = map[string]skipinit.State{}
@@ -199,10 +203,8 @@ func valuesOf(t *testing.T, in stackpods.Input, features []v1alpha1.ChartFeature
 // the same pods.
 func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 	for _, name := range []string{
-		"0.2.0-default", "0.2.0-runtime-repository",
-		"0.3.0-default", "0.3.0-runtime-facts", "0.3.0-services-beside-facts", "0.3.0-services-repository-stopped", "0.3.0-runtime-services-repository-docker-restarts-site-facts",
-		"0.4.0-default-docker", "0.4.0-services-repository-restarts-site-facts-scratch", "0.4.0-runtime-services-facts-quick", "0.4.0-runtime-docker-stopped",
-		"0.7.0-default", "0.7.0-runtime-services-retries-facts",
+		"0.8.0-default-docker", "0.8.0-services-beside-repository-restarts-site-facts",
+		"0.8.0-runtime-services-retries-facts-inits", "0.10.0-default", "0.10.0-runtime-services-repository-facts-inits", "0.10.0-services-facts-unlinked-inits-quick",
 	} {
 		t.Run(name, func(t *testing.T) {
 			chart, _, _ := strings.Cut(name, "-")
@@ -215,7 +217,7 @@ func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(strings.Split(string(want), ","), strings.Split(string(got), ",")); diff != "" {
-				t.Errorf("an upgrade would restart these pods; take the difference out in chart07.go (-released, +now):\n%s", diff)
+				t.Errorf("an upgrade would restart these pods; undo the difference in this package (-released, +now):\n%s", diff)
 			}
 		})
 	}
@@ -223,10 +225,7 @@ func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 
 func TestCustomValuesReachThePod(t *testing.T) {
 	in, own := inputOf(t, "runtime"), []byte(`{"image":"own:1","docker":{"enabled":true,"image":"own:2"},"runtime":{"user":1000}}`)
-	if got, want := valuesOf(t, in, charts["0.4.0"], own), valuesOf(t, in, charts["0.3.0"], nil); string(got) != string(want) {
-		t.Errorf("the chart 0.4.0 gets %s, want the values of its templates", got)
-	}
-	got := string(valuesOf(t, in, []v1alpha1.ChartFeature{"compose-like"}, own))
+	got := string(valuesOf(t, in, charts["0.10.0"], own))
 	for _, want := range []string{`"image":"own:1"`, `"image":"own:2"`, `--group=1000`} {
 		if !strings.Contains(got, want) {
 			t.Errorf("today's chart gets no %s: %s", want, got)

@@ -8,12 +8,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
 // rendered parses a manifest into objects, as if a component's chart had rendered it.
 func rendered(t *testing.T, manifest string) []*unstructured.Unstructured {
 	t.Helper()
-	objects, err := decode(strings.ReplaceAll(manifest, "\t", " "))
+	objects, err := render.Objects([]byte(strings.ReplaceAll(manifest, "\t", " ")))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,15 +26,13 @@ const (
 // runtime's pod, unless chart is empty. An empty chart means that the chart's templates build that pod themselves.
 func Values(chart stackpods.Chart, docker bool) ([]byte, error) {
 	const name, image = "floor", "floor:floor"
-	values := map[string]any{"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}}
-	if chart.Name != "" {
-		built, err := stackpods.Build(stackpods.Input{Tenant: name, Environment: name, Image: image, Docker: docker, Chart: chart})
-		if err != nil {
-			return nil, err
-		}
-		values["workloads"] = built.Workloads
+	built, err := stackpods.Build(stackpods.Input{Tenant: name, Environment: name, Image: image, Docker: docker, Chart: chart})
+	if err != nil {
+		return nil, err
 	}
-	return json.Marshal(values)
+	return json.Marshal(map[string]any{
+		"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}, "workloads": built.Workloads,
+	})
 }
 
 // Sum adds up pod limits and volume requests as a ResourceQuota does. The only supported workload is a Deployment with the strategy

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
 func TestSum(t *testing.T) {
@@ -71,7 +72,7 @@ spec: {resources: {requests: {storage: 3Gi}}}
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			objects, err := decode(strings.ReplaceAll(tc.manifest, "\t", " "))
+			objects, err := render.Objects([]byte(strings.ReplaceAll(tc.manifest, "\t", " ")))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -17,8 +17,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// maxFaults limits how many faults and failures the condition's message lists.
-const maxFaults = 3
+// maxFaults limits how many faults and failures the condition's message lists. It is generous, because nothing else identifies the
+// recipients that get no messages.
+const maxFaults = 30
 
 // notifiedCondition returns the condition Notified for the settings and their failed deliveries.
 func notifiedCondition(to settings, failures []string) xpv2.Condition {
@@ -32,7 +33,7 @@ func notifiedCondition(to settings, failures []string) xpv2.Condition {
 	case len(to.faults) > 0:
 		c.Reason, c.Message = steading.ReasonReceiversInvalid, "Secret "+to.secret+", which lists the URLs for notifications, has a problem: "+listed
 	case len(failures) > 0:
-		c.Reason, c.Message = steading.ReasonDeliveryFailed, "a delivery to a URL of Secret "+to.secret+" is being retried: "+listed
+		c.Reason, c.Message = steading.ReasonDeliveryFailed, "a delivery to a URL of Secret "+to.secret+" has not succeeded: "+listed
 	default:
 		c.Status, c.Reason = corev1.ConditionTrue, steading.ReasonDelivered
 	}

@@ -20,16 +20,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/notification/findings"
+	"github.com/steading-dev/steading/providers/runtime/notification/journal"
 )
 
 const (
 	// interval is the time between two checks of a tenant.
 	interval = 30 * time.Second
 	// timeout limits one check, including its deliveries.
-	timeout = time.Minute
+	timeout = 90 * time.Second
 )
 
 // Setup adds the controller and the metric of problems to the manager.
@@ -120,8 +122,18 @@ func (r *reconciler) notify(ctx context.Context, tenant *steading.Tenant, state 
 	if len(to.receivers) > 0 || len(j.Receivers) == 0 { // While the Secret is unusable, its previous receivers keep their notices.
 		j.SetReceivers(to.ids())
 	}
-	failures := state.deliveries.run(ctx, to, outbox{j, tenant.Name}, func() bool { return r.platform.works(ctx, now) }, now)
+	box := outbox{j, journal.Audience{Tenant: tenant.Name, WebUI: r.webUI(ctx)}}
+	failures := state.deliveries.run(ctx, to, box, func() bool { return r.platform.works(ctx, now) }, now)
 	return notifiedCondition(to, failures), state.record.save(ctx, r.client, tenant)
+}
+
+// webUI returns the URL of the login service, which serves the web UI, or "" if the platform has none.
+func (r *reconciler) webUI(ctx context.Context) string {
+	config := &v1alpha1.ClusterProviderConfig{}
+	if r.client.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, config) != nil || config.Spec.Gate == nil {
+		return ""
+	}
+	return config.Spec.Gate.LoginURL
 }
 
 // disable removes the record and the Home's condition after spec.notifications was removed. It sends no request if there is neither.

@@ -41,8 +41,8 @@ func TestAReceiverThatIsDownForAnHourLosesNothing(t *testing.T) {
 	w.hook.Fail(false)
 	w.run(time.Hour)
 	w.want(strings.Join([]string{
-		"Steading, tenant acme: 1 new problem, 1 solved",
-		"shop: the scheduled backup has failed or is incomplete (ExportFailed). Details: kubectl steading why acme/shop",
+		"Steading, tenant acme: 1 new problem, 1 solved (shop, staging)",
+		"shop: the scheduled backup has failed or is incomplete (ExportFailed). Fix the cause, and take a new backup. Details: kubectl steading why acme/shop",
 		solvedLine + " The undelivered notice of 1 January at 01:10 UTC was: it was running, and has failed (ContainerCrashing).",
 	}, "\n"))
 	if c := w.notified(); c.Status != corev1.ConditionTrue || len(mail.Mails()) != 4 {
@@ -80,7 +80,7 @@ func TestANewURLGetsAFirstMessageWithTheCurrentProblems(t *testing.T) {
 	w, _ := crashed(t)
 	w.setSecret("urls", "# The team's channel\r\n\r\n"+w.hook.URL+"/new\r\n"+w.hook.URL+"/new\r\n")
 	w.run(time.Hour)
-	w.want("Steading, tenant acme: notifications are set up, 1 current problem\n" + crashLine)
+	w.want("Steading, tenant acme: notifications are set up, 1 current problem (staging)\n" + crashLine)
 }
 
 func TestAnUnusableSecretIsReportedAndLosesNothing(t *testing.T) {

@@ -13,10 +13,10 @@ import (
 )
 
 const (
-	crashLine     = "staging: it was running, and has failed (ContainerCrashing). Details: kubectl steading why acme/staging"
+	crashLine     = "staging: it was running, and has failed (ContainerCrashing). Read its logs, and fix the cause. Details: kubectl steading why acme/staging"
 	solvedLine    = "Solved: staging: it is running again."
-	crashMessage  = "Steading, tenant acme: 1 new problem\n" + crashLine
-	solvedMessage = "Steading, tenant acme: 1 solved\n" + solvedLine
+	crashMessage  = "Steading, tenant acme: 1 new problem (staging)\n" + crashLine
+	solvedMessage = "Steading, tenant acme: 1 solved (staging)\n" + solvedLine
 )
 
 // crashed returns a world in which the crash of an environment has been sent.
@@ -37,7 +37,7 @@ func TestAProblemIsSentOnceThenWeeklyAndWhenItIsSolved(t *testing.T) {
 	w.runEvery(time.Hour, 6*day)
 	w.want()
 	w.runEvery(time.Hour, 2*day)
-	w.want("Steading, tenant acme: 1 unsolved\nUnsolved: " + crashLine)
+	w.want("Steading, tenant acme: 1 unsolved (staging)\nUnsolved: " + crashLine)
 	w.repair(e)
 	w.run(time.Hour)
 	w.want(solvedMessage)
@@ -46,13 +46,65 @@ func TestAProblemIsSentOnceThenWeeklyAndWhenItIsSolved(t *testing.T) {
 func TestAShortFailureIsNotSent(t *testing.T) {
 	w := started(t)
 	e := w.running("staging")
-	for range 3 {
+	for range 10 {
 		w.crash(e)
 		w.run(8 * time.Minute)
 		w.repair(e)
-		w.run(20 * time.Minute)
+		w.runEvery(time.Hour, 23*time.Hour)
 	}
 	w.want()
+}
+
+func TestADayOfFlappingCausesOneToThreeMessages(t *testing.T) {
+	// Each rhythm alternates the minutes of failing and of running.
+	for _, rhythm := range [][]int{{15, 10}, {9, 6}, {2, 1}, {70, 65}, {180, 170}, {15, 10, 15, 70, 300, 200}, {11, 690, 739, 0}} {
+		w := started(t)
+		e := w.running("staging")
+		for i, end := 0, w.api.Clock.Now().Add(day); w.api.Clock.Now().Before(end); i++ {
+			[]func(*steading.Environment){w.crash, w.repair}[i%2](e)
+			period := time.Duration(rhythm[i%len(rhythm)]) * time.Minute
+			w.runEvery(period/20, period)
+		}
+		if got := w.news(); len(got) < 1 || len(got) > 3 {
+			t.Errorf("%d: got %q", rhythm, got)
+		}
+		w.repair(e)
+		w.runEvery(time.Hour, 2*day)
+		w.want(solvedMessage)
+		if left := w.reconciler.tenants["acme"].record.journal.Entries; len(left) > 0 {
+			t.Errorf("%d: the journal keeps %+v", rhythm, left)
+		}
+	}
+}
+
+func TestAnExpiryIsNoNewsToTheUserWhoHasJustSetIt(t *testing.T) {
+	for name, tc := range map[string]struct {
+		age     time.Duration
+		own     steading.Period
+		overdue bool
+		want    int
+	}{
+		"a new environment":         {0, "2d", false, 0},
+		"the Tenant's default":      {0, "", false, 0},
+		"an old environment":        {30 * day, "32d", false, 0},
+		"a new limit of the Tenant": {30 * day, "90d", false, 2},
+		"an expiry that was missed": {30 * day, "14d", true, 2},
+	} {
+		w := started(t)
+		e := w.running("shop")
+		w.runEvery(10*day, tc.age)
+		w.run(0)
+		e.Spec.ExpireAfter = tc.own
+		w.announceExpiry(e, 2*day)
+		e.Status.Schedule.Overdue = tc.overdue
+		w.put(e)
+		w.run(0)
+		w.restart()
+		w.runEvery(time.Hour, 47*time.Hour)
+		if got := w.news(); len(got) != tc.want {
+			t.Errorf("%s: got %q, want %d messages", name, got, tc.want)
+		}
+	}
 }
 
 func TestAFlappingProblemCountsAsOne(t *testing.T) {
@@ -114,7 +166,7 @@ func TestTwoHundredEnvironmentsThatFailTogetherCauseOneMessage(t *testing.T) {
 		t.Fatalf("got %d messages: %q", len(messages), messages)
 	}
 	lines := strings.Split(messages[0], "\n")
-	if len(lines) != 21 || !strings.HasSuffix(lines[0], "200 new problems") || !strings.HasPrefix(lines[20], "And 181 more.") {
+	if len(lines) != 21 || !strings.HasSuffix(lines[0], "200 new problems (shop-000, shop-001, shop-002 and others)") || !strings.HasPrefix(lines[20], "And 181 more.") {
 		t.Errorf("got the message:\n%s", messages[0])
 	}
 }
@@ -144,6 +196,7 @@ func TestAYearWithoutIncidentsCausesOnlyTheFirstMessageAndTheExpiryWarnings(t *t
 	w := newWorld(t)
 	w.running("shop")
 	e := w.running("staging")
+	e.Spec.ExpireAfter = "100d"
 	w.expireIn(e, 70*day)
 	w.runEvery(2*time.Hour, 70*day)
 	e.Status.Phase, e.Status.Schedule.State = steading.EnvironmentExpired, steading.ScheduleExpired
@@ -152,7 +205,7 @@ func TestAYearWithoutIncidentsCausesOnlyTheFirstMessageAndTheExpiryWarnings(t *t
 	w.restart()
 	writes := w.writes
 	w.runEvery(2*time.Hour, 295*day)
-	const warning = "Steading, tenant acme: 1 new problem\nstaging: expires on 12 March at 00:00 UTC, with its data. Details: kubectl steading why acme/staging"
+	const warning = "Steading, tenant acme: 1 new problem (staging)\nstaging: expires on 12 March at 00:00 UTC, with its data. Postpone the expiry if you need it. Details: kubectl steading why acme/staging"
 	w.want(firstMessage, warning, warning)
 	if w.writes != writes {
 		t.Errorf("%d writes happened while nothing changed", w.writes-writes)

@@ -13,6 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/textfile"
+	"github.com/steading-dev/steading/providers/runtime/notification/journal"
 	"github.com/steading-dev/steading/providers/runtime/notification/receiver"
 )
 
@@ -34,6 +36,8 @@ type destination struct {
 	receiver.Receiver
 
 	name string
+	// urlID is the ID of the whole URL, which may list further recipients.
+	urlID string
 }
 
 func readSettings(ctx context.Context, api client.Reader, name string) (settings, error) {
@@ -51,20 +55,19 @@ func readSettings(ctx context.Context, api client.Reader, name string) (settings
 // parseSettings ignores empty lines, comments and repeated URLs.
 func parseSettings(name string, data map[string][]byte) settings {
 	s := settings{secret: name}
-	for i, line := range strings.Split(string(data[names.NotificationURLsKey]), "\n") {
+	for i, line := range strings.Split(decode(data[names.NotificationURLsKey]), "\n") {
 		line = strings.TrimSpace(line)
 		if line == "" || strings.HasPrefix(line, "#") {
 			continue
 		}
 		where := fmt.Sprintf("line %d of the key %s", i+1, names.NotificationURLsKey)
-		switch r, err := receiver.Parse(line); {
-		case err != nil:
+		if r, err := receiver.Parse(line); err != nil {
 			s.faults = append(s.faults, fmt.Sprintf("%s is invalid, because %v", where, err))
-		case !slices.Contains(s.ids(), r.ID()):
-			s.receivers = append(s.receivers, destination{r, "the URL in " + where})
+		} else {
+			s.add(r, "the URL in "+where)
 		}
 	}
-	if url := strings.TrimSpace(string(data[names.HeartbeatKey])); url != "" {
+	if url := strings.TrimSpace(decode(data[names.HeartbeatKey])); url != "" {
 		if m, err := receiver.ParseMonitor(url); err != nil {
 			s.faults = append(s.faults, fmt.Sprintf("the key %s is invalid, because %v", names.HeartbeatKey, err))
 		} else {
@@ -81,13 +84,36 @@ func parseSettings(name string, data map[string][]byte) settings {
 	return s
 }
 
+// decode honours a byte order mark, which a file that was saved on Windows may have.
+func decode(value []byte) string {
+	text, err := textfile.Decode(value)
+	if err != nil { // The undecoded value is reported as an invalid URL.
+		return string(value)
+	}
+	return string(text)
+}
+
+// add adds the recipients of a URL.
+func (s *settings) add(r receiver.Receiver, name string) {
+	recipients := r.Split()
+	for i, recipient := range recipients {
+		d := destination{Receiver: recipient, name: name, urlID: r.ID()}
+		if len(recipients) > 1 {
+			d.name = fmt.Sprintf("recipient %d of %s", i+1, name)
+		}
+		if !slices.ContainsFunc(s.receivers, func(known destination) bool { return known.ID() == d.ID() }) {
+			s.receivers = append(s.receivers, d)
+		}
+	}
+}
+
 func unknownKeys(data map[string][]byte) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(data)), func(key string) bool { return key == names.NotificationURLsKey || key == names.HeartbeatKey })
 }
 
-func (s settings) ids() (all []string) {
+func (s *settings) ids() (all []journal.Receiver) {
 	for _, r := range s.receivers {
-		all = append(all, r.ID())
+		all = append(all, journal.Receiver{ID: r.ID(), URLID: r.urlID})
 	}
 	return all
 }

@@ -216,7 +216,14 @@ func (w *world) repair(e *steading.Environment) {
 	w.put(e)
 }
 
+// expireIn announces the expiry of an environment that has existed for weeks.
 func (w *world) expireIn(e *steading.Environment, d time.Duration) {
+	w.Helper()
+	e.CreationTimestamp = metav1.NewTime(w.api.Clock.Now().Add(-30 * day))
+	w.announceExpiry(e, d)
+}
+
+func (w *world) announceExpiry(e *steading.Environment, d time.Duration) {
 	w.Helper()
 	e.Status.Schedule = &steading.ScheduleStatus{State: steading.ScheduleAwake, ExpiresAt: new(metav1.NewTime(w.api.Clock.Now().Add(d)))}
 	w.put(e)

@@ -16,6 +16,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/steading-dev/steading/internal/publicrepo"
 )
 
 const (
@@ -46,16 +48,37 @@ func (c Client) Push(ctx context.Context, image string, u Upload) error {
 	if err != nil {
 		return explain(err)
 	}
-	auth := authn.Anonymous
-	if logins := c.Credentials.For(repo.RegistryStr(), repo.RepositoryStr()); len(logins) > 0 {
-		auth = authn.FromConfig(authn.AuthConfig{Username: logins[0].Username, Password: logins[0].Password})
-	}
-	pusher, err := remote.NewPusher(remote.WithAuth(auth), remote.WithTransport(s.guard))
+	pusher, err := remote.NewPusher(remote.WithAuth(c.pushCredential(repo)), remote.WithTransport(s.guard))
 	if err != nil {
 		return err
 	}
 	p := &push{Upload: u, pusher: pusher, left: u.MaxSize}
-	switch err := p.manifest(ctx, repo.Tag(tag), u.Digest); {
+	return explainPush(p.manifest(ctx, repo.Tag(tag), u.Digest))
+}
+
+// CheckPrivate returns an error if a push to the repository would use a credential, and the repository can be read without one. A registry
+// that takes pushes without a credential is open on purpose.
+func (c Client) CheckPrivate(ctx context.Context, repository string) error {
+	repo, err := c.repository(repository)
+	if err != nil || c.pushCredential(repo) == authn.Anonymous {
+		return err
+	}
+	s, err := c.session(ctx, repo, maxManifest)
+	if err != nil {
+		return explain(err)
+	}
+	return explainPush(publicrepo.Check(ctx, repo, c.pushCredential(repo), remote.WithTransport(s.guard)))
+}
+
+func (c Client) pushCredential(repo name.Repository) authn.Authenticator {
+	if logins := c.Credentials.For(repo.RegistryStr(), repo.RepositoryStr()); len(logins) > 0 {
+		return authn.FromConfig(authn.AuthConfig{Username: logins[0].Username, Password: logins[0].Password})
+	}
+	return authn.Anonymous
+}
+
+func explainPush(err error) error {
+	switch {
 	case denied(err):
 		return errors.New("the registry denied the push: ask the operator to check the Tenant's spec.builds.pushSecretRef")
 	case statusOf(err) != 0: // Return the registry's error: it explains the cause, such as a repository that does not exist on ECR.

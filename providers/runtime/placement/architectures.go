@@ -12,6 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -92,4 +94,27 @@ func (p *reconciliation) contextArchitectures() []steading.ContextArchitectures 
 		}
 	}
 	return all
+}
+
+// architecturesOfMove returns the architectures of both clusters of a planned move, without blocking. It returns nil while a lookup is
+// pending, and for other requests.
+func (p *reconciliation) architecturesOfMove(a admission.Applicant) *admission.Architectures {
+	if !a.PlansMove() {
+		return nil
+	}
+	var found [2][]string
+	for i, name := range []string{p.state.ContextOf(a.Request.PlanFor), a.Request.Context} {
+		if !slices.ContainsFunc(p.state.Contexts, func(c admission.Context) bool { return c.Name == name }) {
+			continue
+		}
+		var err error
+		found[i], err = p.architectures.Resolve(p.tenant, clusterclient.NameOf(p.tenant, name))
+		if errors.Is(err, errLookupPending) || errors.Is(err, clusterclient.ErrNotYet) {
+			return nil
+		}
+		if err != nil {
+			return &admission.Architectures{Problem: framework.CleanMessage(err.Error())}
+		}
+	}
+	return &admission.Architectures{From: found[0], To: found[1]}
 }

@@ -3,6 +3,7 @@ package placement
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -93,6 +94,29 @@ func (p *reconciliation) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	return nil
 }
 
+// outageOf returns why the platform cannot reach a Cluster, or nil.
+func outageOf(c *v1alpha1.Cluster) *steading.ContextOutage {
+	ready := c.GetCondition(xpv2.TypeReady)
+	if ready.Status != corev1.ConditionFalse || ready.Reason == xpv2.ReasonCreating || ready.Reason == xpv2.ReasonDeleting {
+		return nil
+	}
+	return &steading.ContextOutage{Reason: string(ready.Reason), Message: ready.Message, Since: ready.LastTransitionTime}
+}
+
+// outage returns the outage of the granted context, or nil. It keeps the start of the outage that was reported before, because the time of
+// a condition changes with its message.
+func (p *reconciliation) outage(g *v1alpha1.Grant, before *steading.ContextOutage) *steading.ContextOutage {
+	i := slices.IndexFunc(p.clusters, func(c v1alpha1.Cluster) bool { return g != nil && c.Spec.ForProvider.Context == g.Context })
+	if i < 0 {
+		return nil
+	}
+	now := outageOf(&p.clusters[i])
+	if now != nil && before != nil {
+		now.Since = before.Since
+	}
+	return now
+}
+
 // staleUsage returns the current usage of each Cluster and EngineNode whose status is outdated. The usage includes environments that are
 // being deleted.
 func (p *reconciliation) staleUsage() map[client.Object]steading.ContextUse {
@@ -136,6 +160,7 @@ func contextChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok1 := e.ObjectOld.(*v1alpha1.Cluster)
 		after, ok2 := e.ObjectNew.(*v1alpha1.Cluster)
-		return ok1 && ok2 && (before.Generation != after.Generation || !equality.Semantic.DeepEqual(contextOf(before), contextOf(after)))
+		return ok1 && ok2 && (before.Generation != after.Generation || !equality.Semantic.DeepEqual(contextOf(before), contextOf(after)) ||
+			!equality.Semantic.DeepEqual(outageOf(before), outageOf(after)))
 	}}
 }

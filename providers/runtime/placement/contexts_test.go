@@ -41,7 +41,7 @@ func TestEnvironmentsArePlacedOnClusters(t *testing.T) {
 		t.Errorf("exposure %+v", o.Exposure)
 	}
 	for env, want := range map[string]v1alpha1.Refusal{
-		"b": {Reason: "AllContextsFull", Placing: true, Message: "all 1 running contexts of the tenant are full: edge has 1 of 1; delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
+		"b": {Reason: "AllContextsFull", Placing: true, Message: "all 1 running contexts of the tenant are full: edge has 1 of 1; back up and delete an environment, raise a context's spec.maxEnvironments, or apply another Context"},
 		"c": {Reason: "ContextNotRunning", Placing: true, Message: `context "down" is not running (TargetUnreachable): see its conditions, or specify another context in spec.contextRef.name`},
 	} {
 		if diff := cmp.Diff(&want, w.placement(env).Status.AtProvider.Refusal); diff != "" {
@@ -54,6 +54,33 @@ func TestEnvironmentsArePlacedOnClusters(t *testing.T) {
 		if diff := cmp.Diff(&want, c.Status.AtProvider.Environments); diff != "" {
 			t.Errorf("%s: -want, +have:\n%s", name, diff)
 		}
+	}
+}
+
+func TestAPlacementReportsTheOutageOfItsCluster(t *testing.T) {
+	w := newWorld(t, homeOf(), placementOf("a"), clusterOf("edge", 1, xpv2.Available()))
+	outageWith := func(ready xpv2.Condition) *steading.ContextOutage {
+		t.Helper()
+		c := &v1alpha1.Cluster{}
+		w.get(c, "acme-edge")
+		c.SetConditions(ready)
+		if err := w.kube.Status().Update(t.Context(), c); err != nil {
+			t.Fatal(err)
+		}
+		w.reconcile()
+		return w.placement("a").Status.AtProvider.Outage
+	}
+	w.reconcile()
+	began := unreachable().WithMessage("connection refused")
+	began.LastTransitionTime = metav1.Unix(1_000_000, 0)
+	for _, ready := range []xpv2.Condition{began, unreachable().WithMessage("no response")} {
+		want := &steading.ContextOutage{Reason: "TargetUnreachable", Message: ready.Message, Since: began.LastTransitionTime}
+		if diff := cmp.Diff(want, outageWith(ready)); diff != "" {
+			t.Errorf("-want, +have:\n%s", diff)
+		}
+	}
+	if have := outageWith(xpv2.Available()); have != nil {
+		t.Errorf("the outage remains after the recovery: %+v", have)
 	}
 }
 

@@ -5,18 +5,13 @@ import (
 	"context"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
@@ -30,42 +25,19 @@ type engines struct {
 	cached atomic.Bool
 }
 
-type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-
-// watch returns a source that does not block the controller's start.
 func (e *engines) watch(mgr manager.Manager, log logging.Logger) source.Source {
-	return source.Func(func(ctx context.Context, q queue) error {
-		go func() {
-			// Poll until the Workload CRD exists. Until then, each attempt reads only from the cache.
-			_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
-				err := e.start(ctx, mgr, q)
-				if client.IgnoreNotFound(err) != nil {
-					log.Debug("Cannot watch machines yet", "error", err)
-				}
-				return err == nil, nil
-			})
-		}()
-		return nil
-	})
-}
-
-func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error {
-	definition := framework.Metadata(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	if err := mgr.GetCache().Get(ctx, client.ObjectKey{Name: "workloads." + enginev1.Group}, definition); err != nil {
-		return err
-	}
-	// Check the permissions first: an informer that may not list would prevent all of the provider's controllers from starting.
-	for _, l := range []client.ObjectList{&enginev1.EngineNodeList{}, &enginev1.WorkloadList{}} {
-		if err := mgr.GetAPIReader().List(ctx, l, client.Limit(1)); err != nil {
-			return err
-		}
-	}
-	e.cached.Store(true)
-	composed := predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetNamespace() == names.SystemNamespace })
-	return errors.Join(
-		framework.Watch(mgr, &enginev1.EngineNode{}, framework.ToTenant, composed).Start(ctx, q),
-		framework.Watch(mgr, &enginev1.Workload{}, framework.ToTenant, composed).Start(ctx, q),
-	)
+	return optionalWatch{
+		definition: "workloads." + enginev1.Group,
+		lists:      []client.ObjectList{&enginev1.EngineNodeList{}, &enginev1.WorkloadList{}},
+		start: func(ctx context.Context, q queue) error {
+			e.cached.Store(true)
+			composed := predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetNamespace() == names.SystemNamespace })
+			return errors.Join(
+				framework.Watch(mgr, &enginev1.EngineNode{}, framework.ToTenant, composed).Start(ctx, q),
+				framework.Watch(mgr, &enginev1.Workload{}, framework.ToTenant, composed).Start(ctx, q),
+			)
+		},
+	}.source(mgr, log)
 }
 
 // workloads returns the Workloads of environments, keyed by composite UID. The Workloads may be the cache's own objects and must not be

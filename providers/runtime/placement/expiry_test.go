@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -80,5 +82,40 @@ func TestOnlyPreviewsAndAgentsEnvironmentsExpireAtOnceAfterDowntime(t *testing.T
 		if pl := w.placement(claim.Name); expired(pl) != (claim.Name != "dev") {
 			t.Errorf("%s has the schedule %+v", claim.Name, pl.Status.AtProvider.Schedule)
 		}
+	}
+}
+
+func TestProtectionBlocksAnExpiryExceptAtTheTenantsMaxAge(t *testing.T) {
+	const day = 24 * time.Hour
+	for name, tc := range map[string]struct {
+		request *v1alpha1.ScheduleRequest
+		policy  steading.EnvironmentPolicy
+		expires bool
+	}{
+		"ExpireAfter":    {request: &v1alpha1.ScheduleRequest{Schedule: steading.Schedule{ExpireAfter: "1h"}}},
+		"ExpireAt":       {request: &v1alpha1.ScheduleRequest{ExpireAt: &metav1.Time{Time: epoch}}},
+		"TenantsDefault": {policy: steading.EnvironmentPolicy{Defaults: &steading.Schedule{ExpireAfter: "1h"}}},
+		"MaxAge":         {policy: steading.EnvironmentPolicy{MaxAge: "1h"}, expires: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			claim, home := claimOf("dev", 0), homeOf(func(s *steading.TenantSpec) { s.Environments = &tc.policy })
+			w := newWorld(t, home, claim, placementOf("dev", func(r *v1alpha1.Request) { r.Schedule = tc.request }), boundaryOf("dev"))
+			after := func(d time.Duration, protected string) bool {
+				claim.Annotations = map[string]string{names.AnnotationProtected: protected}
+				if err := w.kube.Update(t.Context(), claim); err != nil {
+					t.Fatal(err)
+				}
+				w.clock.Step(d)
+				w.reconcile()
+				return expired(w.placement("dev"))
+			}
+			after(0, "false") // The expiry is announced before the environment is protected.
+			if got := after(day, "true"); got != tc.expires {
+				t.Fatalf("the protected environment has expired: %t, want %t", got, tc.expires)
+			}
+			if !tc.expires && (after(day, "false") || !after(day, "false")) {
+				t.Errorf("without protection, the environment must expire after a day's notice: %+v", w.placement("dev").Status.AtProvider.Schedule)
+			}
+		})
 	}
 }

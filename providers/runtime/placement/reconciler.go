@@ -7,12 +7,14 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -52,6 +54,7 @@ type Reconciler struct {
 	dependents    framework.Dependents
 	reports       *reports
 	engines       *engines
+	backupConfigs *backupConfigs
 }
 
 // Reconcile decides pending requests and writes the grants to the Ledger, then to the Placements. It also finalizes deleted Placements
@@ -107,8 +110,10 @@ func (r *Reconciler) finish(ctx context.Context, p *reconciliation) (reconcile.R
 		return reconcile.Result{RequeueAfter: requeueDelay}, nil
 	}
 	after := r.poll.After(true)
-	if wait > 0 {
-		after = min(after, wait)
+	for _, delay := range []time.Duration{wait, p.searchAfter} {
+		if delay > 0 {
+			after = min(after, delay)
+		}
 	}
 	if !p.next.IsZero() {
 		after = min(after, max(p.next.Sub(r.clock.Now()), requeueDelay))
@@ -130,6 +135,10 @@ type reconciliation struct {
 	nodes      []enginev1.EngineNode
 	workloads  map[types.UID]*enginev1.Workload // keyed by composite UID
 	config     *v1alpha1.ProviderConfigSpec     // nil if there is none yet
+	// claims holds the metadata of the tenant's Environments, by name.
+	claims map[string]*metav1.ObjectMeta
+	// backupStorage is the bucket that receives the tenant's backups. It is nil if the platform has none.
+	backupStorage *backupv1.Destination
 	// chartImages are the images that the runtime chart runs in addition to the runtime image.
 	chartImages []string
 	// gone and standing are keyed by index into placements. gone marks the Placements whose environment no longer exists. For each deleted
@@ -140,6 +149,8 @@ type reconciliation struct {
 	decisions []admission.Decision
 	// next is the time of the next scheduled change, or zero.
 	next time.Time
+	// searchAfter is the delay until the next search for stragglers, or zero.
+	searchAfter time.Duration
 }
 
 // read loads the tenant's Ledger, Placements, Clusters and Home, uncached. It reads the Ledger before the Placements. If a Ledger entry has

@@ -2,7 +2,6 @@ package placement
 
 import (
 	"context"
-	"strings"
 	"testing"
 	"time"
 
@@ -18,7 +17,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
@@ -264,18 +262,6 @@ func TestChartProblemsAreReported(t *testing.T) {
 	want := `the operator has not applied the ClusterProviderConfig "default" in the API group runtime.steading.dev, which specifies the runtime chart`
 	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || r.Message != want {
 		t.Errorf("refusal %+v", r)
-	}
-}
-
-func TestAdmissionChecksTheFeaturesInThePlacementsAnnotation(t *testing.T) {
-	p := placementOf("dev", func(r *v1alpha1.Request) {
-		r.Workspace = &v1alpha1.WorkspaceRequest{Digest: "a", Feature: v1alpha1.FeatureUlimits}
-	})
-	chartfeatures.Record(p, []v1alpha1.ChartFeature{v1alpha1.FeatureRetries, v1alpha1.FeatureUlimits})
-	w := newWorld(t, homeOf(), p)
-	w.reconcile()
-	if r := w.placement("dev").Status.AtProvider.Refusal; r == nil || !strings.Contains(r.Message, "includes retries,ulimits") {
-		t.Errorf("the refusal is %+v, want one that names both features", r)
 	}
 }
 

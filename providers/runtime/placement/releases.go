@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/disposable"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
@@ -33,8 +34,9 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 // uses the gate, and nil otherwise.
 func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, claim metav1.Object, releases []*v1alpha1.Release, gated *v1alpha1.Edge) {
 	t := admission.Timetable{
-		Request: a.Request, Policy: p.state.PolicyFor(a.Request), Before: pl.Status.AtProvider.Schedule, Disposable: framework.IsDisposable(claim),
+		Request: a.Request, Policy: p.state.PolicyFor(a.Request), Before: pl.Status.AtProvider.Schedule, Disposable: disposable.ByMetadata(claim, a.Request.Builder),
 		Changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, Created: pl.CreationTimestamp.Time, Now: p.clock.Now(),
+		Protected: isProtected(claim),
 	}
 	if gated != nil {
 		t.Gate = *gated.Spec.ForProvider.Gate
@@ -46,6 +48,7 @@ func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement,
 	a.Resting = len(releases) > 0
 	for _, r := range releases {
 		a.Down, a.Resting = a.Down && down(r), a.Resting && resting(r)
+		a.StopRefused = a.StopRefused || stopRefused(r)
 		if w := r.Status.AtProvider.Workspace; w != nil {
 			a.Seen, t.Idle = *w.DeepCopy(), idle(r)
 		}
@@ -72,6 +75,12 @@ func resting(r *v1alpha1.Release) bool {
 	return r.Spec.ForProvider.Power == steading.PowerStopped && (d == nil || d.Power == steading.PowerStopped)
 }
 
+// stopRefused reports whether the runtime's Release is still running, because its chart is refused.
+func stopRefused(r *v1alpha1.Release) bool {
+	p := r.Spec.ForProvider
+	return p.Component == nil && p.Power == steading.PowerStopped && !resting(r) && r.Status.AtProvider.Reason == string(steading.ReasonChartRefused)
+}
+
 // idle reports whether a Release is running and has been unused for its idle period.
 func idle(r *v1alpha1.Release) bool {
 	w := r.Status.AtProvider.Workspace
@@ -83,10 +92,10 @@ func current(r *v1alpha1.Release) bool {
 	return o.State == v1alpha1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Power == r.Spec.ForProvider.Power
 }
 
-// stoppedOrIdle selects a Release that has stopped or become idle.
+// stoppedOrIdle selects a Release that has stopped, cannot stop, or has become idle.
 func stoppedOrIdle() predicate.Predicate {
 	p := framework.Changed(func(before, now *v1alpha1.Release) bool {
-		return down(now) && !down(before) || resting(now) && !resting(before) || idle(now) && !idle(before)
+		return down(now) && !down(before) || resting(now) && !resting(before) || stopRefused(now) && !stopRefused(before) || idle(now) && !idle(before)
 	})
 	p.CreateFunc = func(event.CreateEvent) bool { return false }
 	return p

@@ -91,6 +91,7 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 		"usage":             usagePatch{Usage: want.Usage, ExtendedResources: want.Usage.ExtendedResources},
 		"classes":           want.Classes,
 		"architectures":     want.Architectures,
+		"backupStorage":     want.BackupStorage,
 		"recentUsageEvents": want.RecentUsageEvents,
 	}}})
 	if err != nil {
@@ -117,6 +118,7 @@ func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 	o := h.Status.AtProvider
 	return v1alpha1.HomeObservation{
 		Environments: o.Environments, Usage: o.Usage, Classes: o.Classes, Architectures: o.Architectures, RecentUsageEvents: o.RecentUsageEvents,
+		BackupStorage: o.BackupStorage,
 	}
 }
 
@@ -150,6 +152,7 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 		},
 		Classes:           p.offeredClasses(),
 		Architectures:     p.contextArchitectures(),
+		BackupStorage:     p.backupStorage != nil,
 		RecentUsageEvents: events,
 	}, nil
 }

@@ -55,6 +55,8 @@ func Setup(
 	watches := []source.Source{
 		trigger,
 		r.engines.watch(mgr, o.Log),
+		r.backupConfigs.watch(mgr, o.Log),
+		watchClaims(mgr),
 		framework.Watch(mgr, &v1alpha1.Home{}, framework.ToTenant, predicate.Or(resource.DesiredStateChanged(), namespaceChanged())),
 		framework.Watch(mgr, &v1alpha1.Cluster{}, framework.ToTenant, contextChanged()),
 		framework.Watch(mgr, &v1alpha1.Edge{}, framework.ToTenant, predicate.Or(framework.Gone(), visited())),
@@ -78,6 +80,8 @@ func newReconciler(c client.Client, uncached client.Reader, o framework.Options)
 		dependents: framework.Dependents{Reader: uncached, Kinds: dependentKinds},
 		reports:    newReports(o.Clock),
 		engines:    &engines{},
+
+		backupConfigs: &backupConfigs{},
 	}
 }
 

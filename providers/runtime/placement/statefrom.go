@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -17,7 +15,6 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/allowlist"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
@@ -29,6 +26,9 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	p.settings()
 
 	if err := p.readConfig(ctx); err != nil {
+		return err
+	}
+	if err := p.readBackupStorage(ctx); err != nil {
 		return err
 	}
 	p.chart()
@@ -111,7 +111,7 @@ func (p *reconciliation) chart() {
 		return
 	}
 	p.state.Chart = &v1alpha1.Chart{Repository: source.Repository, Version: source.Version, Digest: chart.Digest}
-	p.state.ChartFeatures, p.chartImages = chart.Features, chart.Images
+	p.chartImages = chart.Images
 	p.state.Floor = func(docker bool) steading.Resources {
 		if docker {
 			return chart.DockerFloor
@@ -122,8 +122,7 @@ func (p *reconciliation) chart() {
 
 // applicants builds an Applicant for each Placement whose environment is not gone.
 func (p *reconciliation) applicants(ctx context.Context) error {
-	claimed, err := p.claims(ctx)
-	if err != nil {
+	if err := p.readClaims(ctx); err != nil {
 		return err
 	}
 	granted := p.allocations()
@@ -146,21 +145,20 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 		if p.gone[i] || expired(pl) && len(p.standing[i]) == 0 {
 			continue
 		}
-		fp := pl.Spec.ForProvider
-		claim := claimed[fp.Claim.Name]
-		if claim == nil {
-			claim = &metav1.ObjectMeta{CreationTimestamp: pl.CreationTimestamp}
-		}
+		fp, claim := pl.Spec.ForProvider, p.claimOf(pl)
 		a := admission.Applicant{
 			UID:         pl.UID,
 			Environment: fp.Identity.Environment,
 			Claimed:     claim.CreationTimestamp.Time,
 			Preview:     claim.Annotations[names.AnnotationPullRequest] != "",
 			Request:     fp.Request,
-			Features:    chartfeatures.Recorded(pl),
 			Leaving:     meta.WasDeleted(pl) || expired(pl),
 			Paused:      meta.IsPaused(pl),
 			Granted:     granted[pl.UID],
+		}
+		a.LastBackup, err = p.unclaimedLastBackup(ctx, a, fp)
+		if err != nil {
+			return err
 		}
 		p.state.CompleteBuilder(&a)
 		p.observe(&a, pl, claim, releases[fp.Identity.UID], edges[fp.Identity.UID])
@@ -179,30 +177,9 @@ func (p *reconciliation) resolveRequests() {
 			all[i].Image, all[i].ImageProblem = p.image(a)
 		} else {
 			all[i].Components, all[i].Offers = p.candidates(a), p.offersFor(a)
+			all[i].Architectures = p.architecturesOfMove(a)
 		}
 	}
-}
-
-// claims returns the metadata of each Environment by name, if a decision needs it. Cached metadata is enough, because it determines only
-// the order of decisions, the messages of refusals, and whether an overdue expiry is announced again.
-func (p *reconciliation) claims(ctx context.Context) (map[string]*metav1.ObjectMeta, error) {
-	needed := slices.ContainsFunc(p.placements, func(pl v1alpha1.Placement) bool {
-		seen := pl.Status.AtProvider
-		return seen.DecidedGeneration != pl.Generation || seen.Refusal != nil || pl.Spec.ForProvider.Request.DryRun || admission.IsOverdue(seen.Schedule, p.clock.Now())
-	})
-	if !needed {
-		return map[string]*metav1.ObjectMeta{}, nil
-	}
-	l := &metav1.PartialObjectMetadataList{}
-	l.SetGroupVersionKind(steading.GroupVersion.WithKind(steading.EnvironmentKind + "List"))
-	if err := p.client.List(ctx, l, client.InNamespace(names.TenantNamespace(p.tenant))); err != nil {
-		return nil, errors.Wrapf(err, "cannot list the environments of tenant %s", p.tenant)
-	}
-	claimed := make(map[string]*metav1.ObjectMeta, len(l.Items))
-	for i, c := range l.Items {
-		claimed[c.Name] = &l.Items[i].ObjectMeta
-	}
-	return claimed, nil
 }
 
 // allocations returns the Ledger's grants, keyed by Placement UID. It also includes grants that appear only in a Placement's status, which

@@ -90,6 +90,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	}
 	place := cmp.Or(o.Grant, &v1alpha1.Grant{Context: d.PlannedContext}) // A dry run has no grant, but reports the URLs that the environment would get.
 	o.Exposure = p.exposure(place)
+	o.Outage = p.outage(o.Grant, o.Outage)
 	o.Certificates = o.Exposure != nil && p.config != nil && p.config.Certificates != nil &&
 		(p.config.Certificates.Challenge != v1alpha1.ChallengeHTTP01 || place.Context == steading.PlatformContext)
 	o.MCPURL = p.mcpURL(pl)
@@ -101,9 +102,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		o.Tenant.UpdateWindow = p.state.Policy.UpdateWindow
 		o.Tenant.Team = s.Team()
 		o.Tenant.Network = s.Network
-		if s.Backup != nil && !pl.Spec.ForProvider.Request.Builder {
-			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
-		}
+		p.markBackups(pl)
 		p.allowImages(o.Tenant, before)
 	}
 	pl.Status.ObservedGeneration = pl.Generation

@@ -65,6 +65,9 @@ func (p *reconciliation) tearDown(ctx context.Context) error {
 		}
 		if s := standing[string(pl.Spec.ForProvider.Identity.UID)]; len(s) > 0 {
 			p.standing[i] = s
+			if err := p.deleteStragglers(ctx, pl, dependents.Kinds); err != nil {
+				return err
+			}
 			continue
 		}
 		if err := p.recordDeleted(ctx, pl); err != nil {

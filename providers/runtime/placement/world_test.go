@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -54,7 +55,7 @@ func (fakeImages) Resolve(_ string, q imageQuery) (*steading.ChosenImage, error)
 func newWorld(t *testing.T, objs ...client.Object) *world {
 	t.Helper()
 	s := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, v1alpha1.AddToScheme, enginev1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme} {
 		if err := add(s); err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// Apply starts the planned Helm operation in the background. The actions supersede and move only update objects, and run synchronously.
+// Apply starts the planned Helm operation in the background. The actions supersede, move and backUp only write objects, and run synchronously.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	if err := e.clearAcceptedRestore(ctx, mg); err != nil {
@@ -33,13 +33,20 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 		return h.Supersede(e.history.Stale())
 	case move:
 		return e.move(ctx, mg)
+	case backUp:
+		return e.createBackup(ctx, mg)
 	case deploy:
-		image := mg.Status.AtProvider.Image.DeepCopy()
-		e.operations.begin(keyOf(mg), deploying, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
-			if p.Component != nil {
+		image, key := mg.Status.AtProvider.Image.DeepCopy(), keyOf(mg)
+		e.operations.begin(key, deploying, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
+			switch {
+			case e.addsSignIn:
+				return nil, e.addSignIn(ctx, p, want, *e.history.Last())
+			case p.Component != nil:
 				return nil, e.deployComponent(ctx, p, want)
+			default:
+				e.saveBeforeStop(ctx, key, p)
+				return e.deploy(ctx, p, image)
 			}
-			return e.deploy(ctx, p, image)
 		})
 		e.operations.noteAsked(keyOf(mg), e.asked)
 	case rollback:

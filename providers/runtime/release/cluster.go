@@ -24,12 +24,15 @@ import (
 // A cluster provides the operations on the release's cluster that a client.Reader does not.
 type cluster interface {
 	history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error)
+	recordKey(ctx context.Context) (helm.RecordKey, error)
+	adoptRecords(ctx context.Context, p v1alpha1.ReleaseParameters) error
 	helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error)
 	deployer(ctx context.Context, p v1alpha1.ReleaseParameters) (client.Client, error)
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
 	inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error)
 	repeatResult(ctx context.Context, pod *corev1.Pod) (*termination.Result, error)
 	sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.InternalTraffic) (activity.Sample, error)
+	Exec(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error)
 	keepLog(ctx context.Context, p v1alpha1.ReleaseParameters) error
 	streamingClient(ctx context.Context, p v1alpha1.ReleaseParameters) (typed.CoreV1Interface, error)
 }
@@ -38,14 +41,33 @@ type cluster interface {
 type connectedCluster struct {
 	*clusterclient.Cluster
 	renderer *render.Renderer
+	key      RecordKeySource
 }
 
 func (c connectedCluster) history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error) {
-	return helm.ReadHistory(ctx, c.Cluster, p)
+	key, err := c.key(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return helm.ReadHistory(ctx, c.Cluster, key, p)
+}
+
+func (c connectedCluster) recordKey(ctx context.Context) (helm.RecordKey, error) { return c.key(ctx) }
+
+func (c connectedCluster) adoptRecords(ctx context.Context, p v1alpha1.ReleaseParameters) error {
+	key, err := c.key(ctx)
+	if err != nil {
+		return err
+	}
+	return helm.AdoptRecords(ctx, c.Cluster, c.renderer, key, p)
 }
 
 func (c connectedCluster) helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error) {
-	return helm.Connect(ctx, c.Cluster, c.renderer, p)
+	key, err := c.key(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return helm.Connect(ctx, c.Cluster, c.renderer, key, p)
 }
 
 func (c connectedCluster) deployer(ctx context.Context, p v1alpha1.ReleaseParameters) (client.Client, error) {

@@ -97,9 +97,9 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 
 // SecretRenderer returns a function that renders a component's Secrets. The Task controller uses the result to distinguish the Secret
 // entries that a chart generated from the entries that come from the chart's values.
-func SecretRenderer(r *render.Renderer) task.SecretRenderer {
+func SecretRenderer(r *render.Renderer, key RecordKeySource) task.SecretRenderer {
 	return func(ctx context.Context, c *clusterclient.Cluster, p v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error) {
-		h, err := helm.Connect(ctx, c, r, p)
+		h, err := connectedCluster{c, r, key}.helm(ctx, p)
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/settling"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
@@ -29,6 +30,8 @@ const (
 	supersede
 	// move changes the nodes that a stack may use.
 	move
+	// backUp creates the backup that precedes a change of a database's image.
+	backUp
 )
 
 // A decision holds the result of a reconcile: the release's state and the next action.
@@ -53,6 +56,9 @@ type decision struct {
 	quiet bool
 }
 
+// isSettling reports whether the decision shows the step for which interactive commands wait. It is never suppressed.
+func (v decision) isSettling() bool { return v.message == settling.Message }
+
 // Progress updates to a Release's status are suppressed for these durations, because propagating each change to the Environment takes about
 // twenty API requests. Failures are reported immediately.
 const (
@@ -74,7 +80,7 @@ func (s observation) evaluate() decision {
 	if v.served && v.act == noAction && len(s.history.Stale()) > 0 {
 		v.act = supersede
 	}
-	progress := v.reason == steading.ReasonRollingOut || v.reason == steading.ReasonWaitingForBoundary
+	progress := v.reason == steading.ReasonRollingOut && !v.isSettling() || v.reason == steading.ReasonWaitingForBoundary
 	if left := s.made.Add(quietNew).Sub(s.now); s.status.State == "" && left > 0 && progress {
 		v.quiet, v.again = true, cmp.Or(v.again, left)
 	}
@@ -147,11 +153,16 @@ func (s observation) deployAfterStop() decision {
 
 // deployAgain retries a failed deployment after its backoff.
 func (s observation) deployAgain() decision {
+	if s.needsBackup() {
+		return s.awaitBackup()
+	}
 	v := s.deployNow()
 	v.reason, v.message = steading.ReasonDeployFailed, s.whyFailed()
 	switch {
 	case errors.As(s.operation.err, new(*valuesError)):
 		v.reason = steading.ReasonValuesUnusable
+	case s.operation.hasNoRoom():
+		v.reason = steading.ReasonQuotaExceeded
 	case s.operation.refused():
 		v.reason = steading.ReasonChartRefused
 	}
@@ -218,7 +229,7 @@ func (s observation) askedAgain(last helm.Record) bool {
 }
 
 func (s observation) rollbackNow(to helm.Record, reason xpv2.ConditionReason, why string) decision {
-	cause := steading.Rollback{Reason: string(reason), Message: why}
+	cause := steading.Rollback{Reason: string(reason), Message: s.withBackupAdvice(why)}
 	if s.operation.failed(rollingBack, s.want()) { // Report the original failure, which is more informative than the state after the failed rollback.
 		cause = cmp.Or(s.reportedCause(), cause)
 	}
@@ -341,6 +352,10 @@ func (s observation) rollingOut(last helm.Record) decision {
 	}
 	if !r.Failing && s.inCrashLoop() { // Only another crash causes a rollback, because this attempt may succeed.
 		return decision{state: v1alpha1.ReleaseFailed, reason: steading.ReasonContainerCrashing, message: s.status.Message, again: r.Recheck}
+	}
+	if s.listening {
+		v.message = settling.Message
+		return v
 	}
 	if left := s.since(last).Add(quiet).Sub(s.now); r.Reason == steading.ReasonRollingOut && (s.status.State == v1alpha1.ReleaseDeploying || s.status.State == "") && left > 0 {
 		v.quiet, v.again = true, min(cmp.Or(v.again, left), left)

@@ -45,8 +45,8 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	if ns == nil || ns.DeletionTimestamp != nil || !framework.Stamped(ns, p.Identity) {
 		return framework.Missing, e.forget(ctx, mg)
 	}
-	h, err := e.cluster.history(ctx, p)
-	if err != nil {
+	h, err := e.readHistory(ctx, mg)
+	if err != nil && !errors.As(err, new(*framework.NotOursError)) {
 		return e.unread(ctx, mg, err)
 	}
 	last := h.Last()
@@ -157,6 +157,7 @@ func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 	e.meters.forget(keyOf(mg))
 	e.gatherer.Forget(mg.Spec.ForProvider.Namespace)
 	e.inspections.Delete(keyOf(mg))
+	e.listeners.Delete(keyOf(mg))
 	if err := e.values.unfollow(ctx, mg); err != nil {
 		return err
 	}
@@ -189,9 +190,6 @@ func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
 	e.operations.begin(keyOf(mg), uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
 		h, err := e.cluster.helm(ctx, p)
 		if err != nil {
-			return nil, err
-		}
-		if err := h.MarkVolumes(ctx); err != nil {
 			return nil, err
 		}
 		return nil, h.Uninstall()

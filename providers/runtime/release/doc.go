@@ -5,6 +5,8 @@
 // enqueues the Release when it finishes (apply.go, operations.go). A volume that is lost or being deleted overrides the decision
 // (volumes.go).
 //
+// A change of a known database's image waits for a backup (backup.go).
+//
 // Package helm runs Helm, and package rollout evaluates the workloads.
 //
 // Package colocate moves a stack to a node with enough capacity for all its pods, and package stoporder stops dependent services first.

@@ -38,7 +38,7 @@ func (e *external) deleteObsoletePods(ctx context.Context) error {
 	for _, pod := range e.obsoletePods {
 		// A Context's credential may not have this permission, which explainStall reports.
 		if err := e.client.Delete(ctx, &pod); client.IgnoreNotFound(err) != nil && !kerrors.IsForbidden(err) {
-			return errors.Wrap(err, "cannot delete an evicted pod")
+			return errors.Wrap(err, "cannot delete an obsolete pod")
 		}
 	}
 	return nil

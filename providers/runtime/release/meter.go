@@ -38,6 +38,8 @@ type meter struct {
 	seen       sightings
 	// problem is the reason why there is no sample.
 	problem string
+	// saveFailure is the result of [external.saveFailure] for this sample, or nil.
+	saveFailure *string
 }
 
 // meters holds each Release's meter in memory, so that measuring causes no API writes. After a provider restart, the idle time is counted

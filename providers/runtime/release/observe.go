@@ -55,6 +55,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (framework
 	}
 	if v.act == deploy {
 		e.circumstances = e.circumstancesOf(keyOf(mg), s)
+		e.addsSignIn = s.onlyAddsSignIn()
 	}
 	if s.operation != nil && s.operation.request != e.want && s.status.Deployed == nil {
 		// Interrupt the hook of a first install if the Environment has changed since. The hook of a later upgrade may be migrating real
@@ -83,6 +84,9 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 	if err != nil {
 		return decision{}, err
 	}
+	if err := e.observeBackup(ctx, s); err != nil {
+		return decision{}, err
+	}
 	v := s.evaluate()
 	if cached && (v.act != noAction || e.gathering.Changes()) { // Read the volumes without the cache: a pod must never be replaced based on cached data.
 		if err := e.observeVolumes(ctx, s); err != nil {
@@ -93,7 +97,7 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 	if v.act == noAction && e.gathering.Changes() && s.volumes.GetLoss() == "" {
 		v.act = move
 	}
-	for _, due := range []time.Duration{sample, s.inspectAfter, e.resultAgain, e.gathering.Again} {
+	for _, due := range []time.Duration{sample, s.inspectAfter, s.listenAfter, e.resultAgain, e.gathering.Again} {
 		if due > 0 {
 			v.again = min(cmp.Or(v.again, due), due)
 		}
@@ -112,6 +116,7 @@ func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observat
 		e.RequeueAfter(v.again)
 	}
 	mg.Status.AtProvider.UnfinishedRestore = s.unfinished
+	e.reportLostKeys(mg, s)
 	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // To save a status write, the volumes are first recorded when the rollout finishes.
 		mg.Status.AtProvider.Volumes = s.volumes
 	}
@@ -125,7 +130,7 @@ func (e *external) circumstancesOf(release types.NamespacedName, s observation) 
 	return helm.Circumstances{Content: contentOf(s.parameters, s.from), Served: s.status.Deployed != nil, Wait: helm.HookWait{
 		Timeout: e.hookTimeout, Patience: e.patience, Stuck: e.rollbackAfter,
 		Progress: func(hook rollout.Progress) bool { return e.operations.progress(release, hook) },
-	}}
+	}, Databases: e.databaseGuard(s)}
 }
 
 // namespace returns the namespace, or nil if it does not exist.
@@ -166,20 +171,17 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence ti
 	if s.usable, err = e.usable(ctx, mg); err != nil || !s.usable {
 		return s, err
 	}
-	if s.history, err = e.cluster.history(ctx, p); err != nil {
-		return s, err
+	s.history, err = e.readHistory(ctx, mg)
+	last := s.history.Last()
+	if last != nil {
+		err = e.ours(ctx, p, *last)
 	}
-	if last := s.history.Last(); last != nil {
-		if err := e.ours(ctx, p, *last); err != nil {
-			if !errors.As(err, new(*framework.NotOursError)) {
-				return s, err
-			}
-			s.foreign = err
-			return s, nil
-		}
-		if last.Status == helmrelease.StatusDeployed {
-			s.rollout, err = e.rollout(ctx, mg, s.history, s.now)
-		}
+	if errors.As(err, new(*framework.NotOursError)) {
+		s.foreign = err
+		return s, nil
+	}
+	if err == nil && last != nil && last.Status == helmrelease.StatusDeployed {
+		s.rollout, err = e.rollout(ctx, mg, s.history, s.now)
 	}
 	return s, err
 }
@@ -240,6 +242,9 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		w.RecoverResults(e.resultReader(ctx, mg.Name))
 		w.Patience = e.patience
 		w.ChangeBegan = history.ChangeBegan()
+		if err := e.observeCrashes(ctx, mg, &w); err != nil {
+			return nil, err
+		}
 		r, err = w.Evaluate(last.Workloads, power, now)
 		if err != nil {
 			return nil, err
@@ -249,7 +254,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		}
 		// Confirm with the API server that the workloads are missing.
 	}
-	e.obsoletePods = w.ObsoletePods()
+	e.obsoletePods = append(w.ObsoletePods(), w.RetriedPods()...)
 	if e.gathering, err = e.observeNodes(ctx, mg, r, power, now); err != nil {
 		return nil, err
 	}

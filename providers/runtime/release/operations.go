@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/logkeeper"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // Kinds of operations.
@@ -23,11 +24,13 @@ const (
 )
 
 // These are the retry delays for a failed operation, which back off exponentially from firstRetry to longestRetry. A rejected chart is
-// retried only after refusedRetry, because the outcome can change only if the chart's "lookup" calls return something different.
+// retried only after refusedRetry, because the outcome can change only if the chart's "lookup" calls return something different. A change
+// without room for its volumes is retried sooner, because a purge or a larger size does not change the request.
 const (
 	firstRetry   = 5 * time.Second
 	longestRetry = 5 * time.Minute
 	refusedRetry = 10 * time.Minute
+	noRoomRetry  = time.Minute
 )
 
 // operations runs Helm operations in goroutines, one per release at a time. The manager cancels them on shutdown.
@@ -39,6 +42,8 @@ type operations struct {
 	wg      sync.WaitGroup
 	// logs saves the logs of the containers that the operations stop.
 	logs logkeeper.Keeper
+	// lostKeys holds the result of each release's last stop as a *v1alpha1.LostKeys, until it is in the status. Nil means that no key was lost.
+	lostKeys sync.Map
 
 	mu   sync.Mutex
 	last map[types.NamespacedName]*operation
@@ -95,6 +100,7 @@ func (o *operations) forget(release types.NamespacedName) {
 	defer o.mu.Unlock()
 	if op, ok := o.last[release]; ok && !op.running {
 		delete(o.last, release)
+		o.lostKeys.Delete(release)
 	}
 }
 
@@ -113,7 +119,11 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 		defer o.wg.Done()
 		ctx, cancel := context.WithTimeout(o.ctx, helm.OperationTimeout)
 		defer cancel()
-		image, err := run(ctx)
+		var image *steading.ChosenImage
+		err := helm.Guard(func() (err error) {
+			image, err = run(ctx)
+			return err
+		})
 		o.finish(release, op, image, err)
 		observe(kind, err, o.clock.Since(op.began))
 		o.enqueue(release)
@@ -201,13 +211,19 @@ func (op *operation) failed(kind, request string) bool {
 // refused reports whether the operation failed because the chart was rejected.
 func (op *operation) refused() bool { return errors.As(op.err, new(*helm.RefusedError)) }
 
+// hasNoRoom reports whether the operation was refused because its volumes exceed the environment's storage.
+func (op *operation) hasNoRoom() bool { return errors.As(op.err, new(*retainedvolumes.NoRoomError)) }
+
 // retry returns the time until the next attempt, which is zero or negative once it is due.
 func (op *operation) retry(now time.Time) time.Duration {
 	wait := firstRetry
 	for range op.attempts - 1 {
 		wait = min(2*wait, longestRetry)
 	}
-	if op.refused() {
+	switch {
+	case op.hasNoRoom():
+		wait = min(wait, noRoomRetry)
+	case op.refused():
 		wait = refusedRetry
 	}
 	return op.ended.Add(wait).Sub(now)

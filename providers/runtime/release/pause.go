@@ -28,9 +28,12 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 		return false, nil
 	}
 	if mg.Status.AtProvider.Paused == "" {
-		if err := e.reportRevision(ctx, mg); err != nil {
-			return false, err
-		}
+		err = e.reportRevision(ctx, mg)
+	} else {
+		err = e.adoptRecords(ctx, mg) // The provider may have been upgraded during the pause, and a restore reads the records.
+	}
+	if err != nil && !errors.As(err, new(*framework.NotOursError)) {
+		return false, err
 	}
 	p, since := t.Spec.ForProvider, t.Status.AtProvider.PausedAt
 	mg.Status.AtProvider.PausedBy = new(p.HeldBy())
@@ -56,7 +59,7 @@ func (e *external) blockingTask(ctx context.Context, mg *v1alpha1.Release) (*v1a
 // reportRevision sets the revision at which the Release pauses. The Task compares it with its inventory, and the status may not show a
 // recent deployment yet.
 func (e *external) reportRevision(ctx context.Context, mg *v1alpha1.Release) error {
-	history, err := e.cluster.history(ctx, mg.Spec.ForProvider)
+	history, err := e.readHistory(ctx, mg)
 	if err != nil {
 		return err
 	}
@@ -67,7 +70,7 @@ func (e *external) reportRevision(ctx context.Context, mg *v1alpha1.Release) err
 	if err := e.reportRepositories(ctx, mg, observation{history: history}); err != nil {
 		return err
 	}
-	mg.Status.AtProvider.Revision = last.Revision
+	e.reportRecord(&mg.Status.AtProvider, *last)
 	return nil
 }
 

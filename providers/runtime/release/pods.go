@@ -11,10 +11,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/chartfeatures"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/legacychart"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
@@ -25,11 +25,11 @@ import (
 func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, image string, archive []byte) (map[string]any, error) {
 	features, err := charts.Features(archive)
 	if err != nil {
-		return nil, err
+		return nil, &helm.RefusedError{Err: err}
 	}
-	if len(e.settings.generated) > 0 && p.Power != steading.PowerStopped && !slices.Contains(features, v1alpha1.FeatureComposeLike) {
-		return nil, unusable("generated secrets need runtime chart %s or later: have the operator raise runtimeChart.version",
-			chartfeatures.Describe(v1alpha1.FeatureComposeLike).Since)
+	if p.Power != steading.PowerStopped && hasWritableMounts(p.Workspace) && !slices.Contains(features, v1alpha1.FeatureWritableMounts) {
+		return nil, unusable("writable bind mounts without sync need runtime chart 0.11.0 or later: " +
+			"ask the operator to raise runtimeChart.version of the ClusterProviderConfig, and then stop and start the environment")
 	}
 	in, err := e.podInput(ctx, p, image)
 	if err != nil {
@@ -48,6 +48,10 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 		own = p.Values.Raw
 	}
 	return legacychart.Values(in, features, own)
+}
+
+func hasWritableMounts(w *v1alpha1.Workspace) bool {
+	return slices.ContainsFunc(w.Containers(), func(c steading.Container) bool { return slices.Contains(c.MountedVolumes(), names.MountsVolume) })
 }
 
 // prepareSite returns the site settings, and creates the CA bundle that the pods mount, if one is configured.

@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/settling"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -73,10 +74,14 @@ func (e *external) starting(ctx context.Context, mg *v1alpha1.Release, s observa
 	if err != nil || r.Reason != steading.ReasonRollingOut || r.Missing || r.Renew {
 		return 0
 	}
+	listening, again := e.checkListeners(ctx, mg, &r)
+	if listening != (mg.Status.AtProvider.Message == settling.Message) {
+		return 0
+	}
 	if left <= 0 {
 		left = e.operations.batchProgress(keyOf(mg))
 	}
-	return min(left, cmp.Or(r.Recheck, left))
+	return min(left, cmp.Or(r.Recheck, left), cmp.Or(again, left))
 }
 
 // showsStartingServices reports whether a Release's status already shows the normal progress of its services for the current spec.
@@ -89,7 +94,7 @@ func showsStartingServices(mg *v1alpha1.Release) bool {
 // silentFor returns how long status updates are suppressed after a full reconcile with this decision, or 0.
 func (s observation) silentFor(v decision) time.Duration {
 	switch {
-	case v.reason != steading.ReasonRollingOut, s.parameters.Component != nil, s.volumes.GetLoss() != "":
+	case v.reason != steading.ReasonRollingOut, v.isSettling(), s.parameters.Component != nil, s.volumes.GetLoss() != "":
 		return 0
 	case s.status.Deployed == nil && !v.quiet: // A delayed first install has used up its quiet period.
 		return 0

@@ -25,6 +25,7 @@ type external struct {
 	usage         usage.Log
 	meters        *meters
 	inspections   *inspections
+	listeners     *listenerChecks
 	gatherer      *colocate.Colocator
 	rollbackAfter time.Duration
 	// results holds a resultQuery for each restarted task. resultAgain is the requeue delay after a failed query, or zero.
@@ -33,12 +34,15 @@ type external struct {
 	// patience is how long a pod may be unschedulable, and hookTimeout is how long a hook may run. Both come from the provider config, and
 	// zero means the default.
 	patience, hookTimeout time.Duration
+	// faults holds the last measurement of the Release's volumes.
+	faults map[types.UID]*v1alpha1.VolumeFault
 	// agentImage is the image of the in-pod agent, from the provider config. If it is empty, the chart's default applies.
 	agentImage string
 	// site holds further settings from the provider config, and the cluster's properties as read from the namespace.
 	site stackpods.Site
-	// system reads the control plane, uncached.
-	system client.Reader
+	// system reads the control plane, uncached. control writes to it.
+	system  client.Reader
+	control client.Writer
 	// boundaries is the control plane's cache. Despite its name, it serves all watched objects: Boundaries, Tasks and the metadata of
 	// Environments.
 	boundaries client.Reader
@@ -58,6 +62,10 @@ type external struct {
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
 	gathering     colocate.Plan
+	// addsSignIn is the result of [observation.onlyAddsSignIn].
+	addsSignIn bool
+	// recordKey identifies the key with which history was verified.
+	recordKey string
 	// retained lists the revisions that a rollback may need.
 	retained []int64
 	// asked is the request digest without the versions of a workspace's settings.
@@ -69,7 +77,7 @@ type external struct {
 	claims map[string]types.UID
 	// unlabelled are the PersistentVolumeClaims that are not watched yet, because they have no labels.
 	unlabelled []corev1.PersistentVolumeClaim
-	// obsoletePods are the evicted pods of earlier rollouts.
+	// obsoletePods are the evicted pods of earlier rollouts, and those that crashed before the expansion of their volume.
 	obsoletePods []corev1.Pod
 }
 

@@ -18,7 +18,7 @@ import (
 func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v decision) error {
 	st := &mg.Status.AtProvider
 	if last := s.history.Last(); last != nil {
-		st.Revision = last.Revision
+		e.reportRecord(st, *last)
 	}
 	if err := e.reportImage(ctx, mg, s); err != nil {
 		return err
@@ -33,6 +33,10 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 	}
 	st.State, st.Reason, st.Message, st.FailedRequest = v.state, string(v.reason), v.message, v.failed
 	st.Rollback = v.cause
+	st.UpgradeBackup = s.backup.UpgradeBackup
+	if v.served && st.Deployed != nil && st.Deployed.Power != steading.PowerStopped { // The data changes again, so the next change needs a new backup.
+		st.UpgradeBackup = v1alpha1.UpgradeBackup{}
+	}
 	if v.state == v1alpha1.ReleaseDeployed {
 		if s.parameters.Power != steading.PowerStopped {
 			st.LastWorking = s.parameters.Snapshot()

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// resultRetry is the delay after the first failed query for a task's result. The delay grows quickly, because the query always fails
-	// with an agent before chart 0.8.0.
+	// resultRetry is the delay after the first failed query for a task's result. The delay grows quickly, because the node may be
+	// unreachable for a long time.
 	resultRetry, resultBackoff = 2 * time.Second, 4
 	// resultTTL is how long a query stays in memory.
 	resultTTL = 24 * time.Hour

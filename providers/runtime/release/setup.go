@@ -31,6 +31,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 	"github.com/steading-dev/steading/providers/runtime/usage"
+	"github.com/steading-dev/steading/providers/runtime/volumehealth"
 )
 
 // RollbackAfter is the default time for which an upgrade may fail before it is rolled back. It is long enough to tolerate a brief registry
@@ -46,6 +47,8 @@ type Options struct {
 	Charts *oci.ChartCache
 	// Render renders charts. It may be shared with admission. If it is nil, a renderer with the default limits is used.
 	Render *render.Renderer
+	// RecordKey returns the key that signs Helm's records. It is required.
+	RecordKey RecordKeySource
 	// Images reads the properties of the environments' images from their registries. If it is nil, the properties come only from pods.
 	Images *imageconfig.Reader
 	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. Zero means the constant [RollbackAfter].
@@ -76,8 +79,14 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	if err := mgr.Add(valueWatches); err != nil {
 		return errors.Wrap(err, "cannot add the watches for valuesFrom sources")
 	}
+	volumes := &volumehealth.Monitor{
+		Client: mgr.GetClient(), ClusterOf: clusterOf, Connect: measuredCluster(o.ClusterSet), Enqueue: trigger.Enqueue, Clock: o.Clock, Log: o.Log,
+	}
+	if err := mgr.Add(volumes); err != nil {
+		return errors.Wrap(err, "cannot add the monitor of volumes to the manager")
+	}
 	c := &connector{
-		o: o, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), results: cache.NewExpiring(), tags: cache.NewExpiring(),
+		o: o, volumes: volumes, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), results: cache.NewExpiring(), tags: cache.NewExpiring(),
 		values: tenantValues{
 			reader: mgr.GetAPIReader(), watches: valueWatches, renderer: o.Render,
 			rights: tenantrefs.Permissions{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
@@ -102,6 +111,16 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	return framework.Managed[*v1alpha1.Release]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o.Options)
+}
+
+func measuredCluster(all *clusterclient.Set) func(context.Context, string) (volumehealth.Cluster, error) {
+	return func(ctx context.Context, name string) (volumehealth.Cluster, error) {
+		c, err := all.Get(ctx, name)
+		if err != nil {
+			return volumehealth.Cluster{}, err
+		}
+		return volumehealth.Cluster{Cache: c.Cache, Reader: c.Client, Exec: c.Exec}, nil
+	}
 }
 
 // becameReady selects a Boundary that has become ready.
@@ -170,8 +189,10 @@ type connector struct {
 	client      client.Client
 	system      client.Reader
 	values      valuesSource
+	volumes     *volumehealth.Monitor
 	meters      meters
 	inspections inspections
+	listeners   listenerChecks
 	gatherer    colocate.Colocator
 	tags        *cache.Expiring
 	results     *cache.Expiring
@@ -183,7 +204,8 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (framewor
 	e := &external{
 		o: c.o.Options, operations: c.operations, rollbackAfter: c.o.RollbackAfter, system: c.system, boundaries: c.client,
 		usage: usage.Log{Client: c.client, Reader: c.system}, values: c.values, meters: &c.meters, inspections: &c.inspections,
-		gatherer: &c.gatherer, results: c.results,
+		listeners: &c.listeners,
+		gatherer:  &c.gatherer, results: c.results, control: c.client,
 	}
 	t, err := c.o.ClusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
@@ -192,7 +214,8 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (framewor
 		}
 		return nil, err
 	}
-	e.client, e.cache, e.cluster = t.Client, t.Cache, connectedCluster{t, c.o.Render}
+	e.faults = c.volumes.Faults(mg.Name)
+	e.client, e.cache, e.cluster = t.Client, t.Cache, connectedCluster{t, c.o.Render, c.o.RecordKey}
 	if crossplane.WasDeleted(mg) {
 		// Uninstalling does not need the provider config, which may be gone.
 		return e, nil
@@ -212,7 +235,7 @@ func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Rel
 	p := mg.Spec.ForProvider
 	e.site.Outbound = trustbundle.Restricted(trustbundle.For(config, p.Identity.Tenant, p.Context), p.Egress)
 	if p.Egress != nil {
-		// Use the configured agent, because a component has no agent, and the agent of an older runtime chart does not have the check.
+		// Use the configured agent, because a component has no agent.
 		image := names.AgentImage(config.AgentImage, config.RuntimeChart.Repository, config.RuntimeChart.Version)
 		e.site.Egress = egresspod.Settings{Nameserver: p.Egress.Nameserver, Namespace: p.Namespace, CheckImage: image}
 		e.site.ProxyCA = p.Egress.CA

@@ -27,6 +27,10 @@ type observation struct {
 	starting time.Duration
 	// inspectAfter is the delay until the in-pod agent is next queried about ports that are not listening, or zero.
 	inspectAfter time.Duration
+	// listening is true if the first rollout of the last revision waits only for containers that already listen. listenAfter is the delay
+	// until that is checked again, or zero.
+	listening   bool
+	listenAfter time.Duration
 	// foreign is set if somebody else owns the Helm release.
 	foreign error
 	history helm.History
@@ -36,12 +40,16 @@ type observation struct {
 	rollout *rollout.Progress
 	// volumes is the up-to-date record of the volumes.
 	volumes *v1alpha1.VolumeRecord
+	// unusedVolumes names the retained PersistentVolumeClaims that the last revision does not use.
+	unusedVolumes []string
 	// unfinished is the unfinished restore that is recorded on the home volume, or nil.
 	unfinished *v1alpha1.UnfinishedRestore
 	// refreshUnfinished is true for a component if the home volume records an unfinished refresh.
 	refreshUnfinished bool
 	// unclaimed is true if a lost volume has not yet been replaced by the empty volume that a deployment would create.
 	unclaimed bool
+	// backup is the backup that precedes a change of a database's image.
+	backup upgradeBackup
 	// rollbackAfter is how long a rollout may fail before it is rolled back.
 	rollbackAfter time.Duration
 	now           time.Time

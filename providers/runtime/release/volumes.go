@@ -17,6 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 	"github.com/steading-dev/steading/providers/runtime/volumetracking"
 )
 
@@ -30,7 +31,7 @@ func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 		return false
 	}
 	claims := slices.DeleteFunc(cached.Items, func(c corev1.PersistentVolumeClaim) bool { return !isOf(p, c) })
-	if !equality.Semantic.DeepEqual(volumetracking.Evaluate(record, volumetracking.Observed{Claims: claims}), record) {
+	if !equality.Semantic.DeepEqual(volumetracking.Evaluate(record, volumetracking.Observed{Claims: claims, Faults: e.faults}), record) {
 		return false
 	}
 	if s.status.UnfinishedRestore != nil || volumetracking.UnfinishedRestore(p.Identity.Tenant, claims) != nil {
@@ -60,12 +61,16 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 	if st := s.state(); st == stateBusy || st == stateForeign {
 		return nil // Do not evaluate: Helm may be removing a volume on purpose, which only its finished record shows.
 	}
+	s.unusedVolumes = nil
 	for _, c := range claims {
+		if retainedvolumes.IsUnused(&c) {
+			s.unusedVolumes = append(s.unusedVolumes, c.Name)
+		}
 		if s.usable && c.Labels[names.LabelEnvironment] == "" && c.Status.Phase == corev1.ClaimBound {
 			e.unlabelled = append(e.unlabelled, c)
 		}
 	}
-	s.volumes = volumetracking.Evaluate(s.status.Volumes, volumetracking.Observed{Claims: claims})
+	s.volumes = volumetracking.Evaluate(s.status.Volumes, volumetracking.Observed{Claims: claims, Faults: e.faults})
 	if s.volumes.GetLoss() == "" || s.history.Last() == nil {
 		return nil
 	}
@@ -121,7 +126,7 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	if err != nil {
 		return err
 	}
-	seen := volumetracking.Observed{Claims: claims}
+	seen := volumetracking.Observed{Claims: claims, Faults: e.faults}
 	for _, v := range s.volumes.Claims {
 		if !declared.Wants(v.Name) {
 			seen.Unwanted = append(seen.Unwanted, v.Name)
@@ -137,8 +142,16 @@ func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []co
 	return nil
 }
 
-// volumesWithData returns the names of the PersistentVolumeClaims that the requested stack lists and that contain data.
+// volumesWithData returns the names of the PersistentVolumeClaims that the requested stack or component uses and that contain data.
 func (s observation) volumesWithData() (claims []string) {
+	if s.parameters.Component != nil {
+		for _, v := range s.volumes.With("") {
+			if !slices.Contains(s.unusedVolumes, v.Name) {
+				claims = append(claims, v.Name)
+			}
+		}
+		return claims
+	}
 	for _, v := range s.parameters.Workspace.GetStack().Volumes {
 		if claim := names.VolumeClaim(s.parameters.Identity.Tenant, v.Name); !s.isMissing(claim) {
 			claims = append(claims, claim)

@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,6 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // The status names a volume that cannot be provisioned. See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
@@ -269,6 +271,29 @@ func TestTheClaimsOfAStatefulSetAreRecordedAndWatched(t *testing.T) {
 	w.wantVolume("first", v1alpha1.VolumeReplaced, 1)
 }
 
+func TestAComponentsDeploymentListsOnlyTheVolumesThatItUses(t *testing.T) {
+	w := newWorld(t,
+		bound("data", "old", map[string]string{names.LabelComponent: "db", names.LabelEnvironment: "dev", names.LabelKept: names.KeptUnused}),
+		bound("storage", "new", map[string]string{names.LabelComponent: "db", names.LabelEnvironment: "dev"}))
+	w.want(fixture.Component("1"))
+	w.runs(nil)
+	w.settle()
+	if have := w.mg.Status.AtProvider.Deployed.GetVolumes(); !slices.Equal(have, []string{"storage"}) {
+		t.Errorf("a rollback would need the volumes %q", have)
+	}
+}
+
+func TestAChangeWithoutRoomIsRetriedWithinAMinute(t *testing.T) {
+	s := observation{
+		parameters: fixture.Parameters("2"), usable: true, now: now,
+		operation: &operation{kind: deploying, request: two, err: &helm.RefusedError{Err: &retainedvolumes.NoRoomError{}}, attempts: 20, ended: now},
+		status:    v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "1", Power: steading.PowerRunning, Revision: 1}},
+	}
+	if v := s.evaluate(); v.state != v1alpha1.ReleaseRolledBack || v.reason != steading.ReasonQuotaExceeded || v.again != time.Minute {
+		t.Errorf("have %+v", v)
+	}
+}
+
 func TestAVolumeMissingFromTheCacheIsNotReportedAsLost(t *testing.T) {
 	w := servingOnAHome(t)
 	w.e.cache = newWorld(t)
@@ -283,4 +308,25 @@ func TestACacheThatStillHasALostVolumeStartsNoPod(t *testing.T) {
 	w.want(fixture.Parameters("2"))
 	w.settle()
 	w.wantVolume("first", v1alpha1.VolumeGone, 1)
+}
+
+func TestAMeasuredFaultIsRecordedUntilTheVolumeGrows(t *testing.T) {
+	w := servingOnAHome(t)
+	fault := func() *v1alpha1.VolumeFault {
+		w.settle()
+		return w.mg.Status.AtProvider.Volumes.Claims[0].Fault
+	}
+	w.e.faults = map[types.UID]*v1alpha1.VolumeFault{"first": {Reason: "VolumeFull", Capacity: resource.MustParse("2Gi")}}
+	if fault() == nil {
+		t.Fatal("the measured fault is not in the status")
+	}
+	w.restart()
+	if fault() == nil {
+		t.Fatal("a restart of the provider has removed the fault")
+	}
+	home := boundHome("first")
+	must(t, w.Status().Patch(t.Context(), home, client.RawPatch(types.MergePatchType, []byte(`{"status": {"capacity": {"storage": "3Gi"}}}`))))
+	if got := fault(); got != nil {
+		t.Errorf("the enlarged volume has the fault %+v", got)
+	}
 }

@@ -39,6 +39,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		seen.NotKept = before.NotKept // Retain the previous note until the next pod reports.
 	}
 	mg.Status.AtProvider.Workspace = seen
+	e.observeListeners(ctx, mg, s)
 	if s.rollout == nil || s.rollout.Pod == nil && len(s.rollout.Running) == 0 {
 		e.meters.forget(keyOf(mg))
 		return 0, nil
@@ -68,7 +69,9 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	// Two cases never count as idle. A runtime that is about to be replaced was just changed by a user. A runtime whose volume is being
 	// deleted would lose that volume if it stopped.
 	last := s.history.Last()
-	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want()) && len(s.volumes.Deleting()) == 0
+	unused := idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want()) && len(s.volumes.Deleting()) == 0
+	seen.SaveFailure = e.saveFailure(ctx, mg, *s, m, unused)
+	seen.Idle = unused && seen.SaveFailure == ""
 	if m.problem != "" {
 		every = time.Minute
 	}

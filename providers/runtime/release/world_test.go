@@ -27,6 +27,7 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/agent/termination"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -61,6 +62,7 @@ type world struct {
 	chartErr error
 	template string
 	schema   []byte
+	features string
 	// said holds the events returned for any object, and published is the digest returned for any tag.
 	said      []corev1.Event
 	published string
@@ -68,6 +70,9 @@ type world struct {
 	made time.Time
 	// unread is the error returned when Helm's records are read.
 	unread error
+	// key signs Helm's records, and adoptions counts how often they were adopted.
+	key       helm.RecordKey
+	adoptions int
 
 	// from and values are the versions and contents of a component's value sources.
 	from       []string
@@ -80,17 +85,20 @@ type world struct {
 	settings  settings
 	sample    activity.Sample
 	sampleErr error
+	// commands lists the other commands that were run in containers, and output is what each prints.
+	commands [][]string
+	output   string
 }
 
 func newWorld(t *testing.T, objs ...client.Object) *world {
 	t.Helper()
 	s := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, steading.AddToScheme, v1alpha1.AddToScheme, metav1.AddMetaToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, steading.AddToScheme, v1alpha1.AddToScheme, backupv1.AddToScheme, metav1.AddMetaToScheme} {
 		must(t, add(s))
 	}
 	w := &world{
 		t: t, clock: clocktesting.NewFakeClock(now), events: events.NewFakeRecorder(16), enqueued: make(chan types.NamespacedName, 16), made: now,
-		image: steading.ChosenImage{Choice: steading.ImageCanonical, Reason: imageNoRegistry}, template: fixture.ConfigMap,
+		image: steading.ChosenImage{Choice: steading.ImageCanonical, Reason: imageNoRegistry}, template: fixture.ConfigMap, features: "single-copy",
 		mg: &v1alpha1.Release{
 			ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Generation: 1},
 			Spec:       v1alpha1.ReleaseSpec{ForProvider: fixture.Parameters("1")},
@@ -121,8 +129,9 @@ func (w *world) restart() {
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
 		inspections:   &inspections{},
+		listeners:     &listenerChecks{},
 		gatherer:      &colocate.Colocator{},
-		system:        w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
+		system:        w, control: w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
 	}
 }
 
@@ -143,6 +152,13 @@ type fakeCluster struct{ w *world }
 
 func (f fakeCluster) helm(context.Context, v1alpha1.ReleaseParameters) (*helm.Client, error) {
 	return f.w.helm, nil
+}
+
+func (f fakeCluster) recordKey(context.Context) (helm.RecordKey, error) { return f.w.key, nil }
+
+func (f fakeCluster) adoptRecords(context.Context, v1alpha1.ReleaseParameters) error {
+	f.w.adoptions++
+	return nil
 }
 
 func (f fakeCluster) history(context.Context, v1alpha1.ReleaseParameters) (helm.History, error) {
@@ -175,6 +191,11 @@ func (f fakeCluster) sample(context.Context, *corev1.Pod, string, activity.Inter
 	return f.w.sample, f.w.sampleErr
 }
 
+func (f fakeCluster) Exec(_ context.Context, _, _, _ string, command []string) ([]byte, error) {
+	f.w.commands = append(f.w.commands, command)
+	return []byte(f.w.output), nil
+}
+
 func (fakeCluster) keepLog(context.Context, v1alpha1.ReleaseParameters) error { return nil }
 
 // streamingClient fails, which must not affect a stop or a start.
@@ -191,6 +212,7 @@ func (f fakeSource) chart(context.Context, v1alpha1.ReleaseParameters) func() ([
 		}
 		c := fixture.Chart(f.w.template)
 		c.Schema = f.w.schema
+		c.Metadata.Annotations = map[string]string{v1alpha1.AnnotationSupports: f.w.features}
 		return fixture.Archive(c)
 	}
 }

@@ -96,6 +96,9 @@ func truncated(message string) string {
 }
 
 func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
+	if j.Manifest != nil {
+		return childMessage{}, checkManifest(j.Manifest, l)
+	}
 	if j.Document != nil {
 		values, err := ValuesAsJSON(j.Document)
 		if err != nil {
@@ -104,7 +107,7 @@ func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
 		if len(values) > l.Output {
 			return childMessage{}, fmt.Errorf("the YAML is larger than %s with its aliases expanded", size(l.Output))
 		}
-		if entries(values) > maxEntries {
+		if Entries(values) > maxEntries {
 			return childMessage{}, fmt.Errorf("the YAML has more than %d keys and values", maxEntries)
 		}
 		return childMessage{Values: values}, nil
@@ -113,8 +116,17 @@ func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
 	return childMessage{Rendered: r}, err
 }
 
-// entries counts the keys and values in a JSON document.
-func entries(document []byte) int {
+func checkManifest(manifest []byte, l Limits) error {
+	objs, err := Objects(manifest)
+	if err != nil {
+		return errors.New("the manifest is not a list of objects") // Drop the parser's error, which may quote a line.
+	}
+	r := &Rendered{}
+	return r.take(&r.Objects, objs, &sizeBudget{left: l.Output}, l)
+}
+
+// Entries counts the keys and values in a JSON document.
+func Entries(document []byte) int {
 	n := 0
 	for d := json.NewDecoder(bytes.NewReader(document)); ; {
 		t, err := d.Token()

@@ -2,9 +2,7 @@ package render
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,18 +13,14 @@ import (
 )
 
 // Objects parses a manifest and flattens its Lists. It enforces no limits, so outside the renderer's child process it must be used only for
-// trusted manifests.
+// manifests that the provider has written, or that [Renderer.CheckManifest] has accepted.
 func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 	var objs []*unstructured.Unstructured
-	docs := yamlstream.Documents(manifest)
-	for {
-		doc, err := docs.Read()
-		if errors.Is(err, io.EOF) {
-			return objs, nil
-		}
-		if err != nil {
-			return nil, err
-		}
+	docs, err := yamlstream.Documents(manifest)
+	if err != nil {
+		return nil, err
+	}
+	for _, doc := range docs {
 		raw, err := yaml.YAMLToJSON(doc)
 		if err != nil {
 			return nil, err
@@ -42,6 +36,7 @@ func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 			return nil, err
 		}
 	}
+	return objs, nil
 }
 
 // flattened appends an object, or the items of a List.

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"os/exec"
+	"regexp"
 	"runtime"
 	"strings"
 	"syscall"
@@ -41,6 +42,8 @@ type Job struct {
 	Loose bool
 	// Document is a YAML document to convert. If it is set, no chart is rendered.
 	Document []byte
+	// Manifest is a YAML stream of objects to check against the limits. If it is set, no chart is rendered.
+	Manifest []byte
 	// LooksUp enables the template function "lookup". Render sets this field.
 	LooksUp bool
 }
@@ -141,6 +144,28 @@ func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) 
 	l.Output = maxValues
 	a, err := (&process{limits: l, lookups: &lookups{}}).do(ctx, Job{Document: document})
 	return a.Values, err
+}
+
+// maxInlineManifest is the size in bytes up to which a manifest without aliases is cheap to parse.
+const maxInlineManifest = 64 << 10
+
+// anchor matches the definition of a YAML anchor, and some other text.
+var anchor = regexp.MustCompile(`&[\w-]`)
+
+// CheckManifest returns a [RefusedError] unless a manifest of unknown origin is about as cheap to parse as the output of a chart. It allows
+// twice a chart's limits, because labels are added to that output. The caller must hold a slot from [Renderer.AcquireSlot].
+func (r *Renderer) CheckManifest(ctx context.Context, manifest []byte) error {
+	l := r.limits
+	l.Output *= 2
+	l.Objects *= 2
+	if len(manifest) > maxInlineManifest || anchor.Match(manifest) {
+		_, err := (&process{limits: l, lookups: &lookups{}}).do(ctx, Job{Manifest: manifest})
+		return err
+	}
+	if err := checkManifest(manifest, l); err != nil {
+		return refuse("%v", err)
+	}
+	return nil
 }
 
 // AcquireSlot waits for one of the tenant's slots for memory-intensive work. The returned function releases it.

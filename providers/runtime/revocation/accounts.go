@@ -3,7 +3,6 @@ package revocation
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -11,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/credentialcheck"
 	"github.com/steading-dev/steading/gate/route"
@@ -53,15 +51,11 @@ func (all accounts) hasAll(ids []string) bool {
 }
 
 func hasAccess(r v1alpha1.Roster, a *v1alpha1.Account) bool {
-	return mayBeAmong(r.Owners, a) || mayBeAmong(r.Members, a) && mayBeAmong(r.Workers, a)
+	return isAmong(r.Owners, a) || isAmong(r.Members, a) && isAmong(r.Workers, a)
 }
 
-func mayBeAmong(p v1alpha1.Principals, a *v1alpha1.Account) bool {
-	// v0.5.0 did not record groups, so assume that a user from that release is in every group until the user gets a new token. An empty
-	// list identifies such a user, because issuing a token records at least the group system:authenticated.
-	unrecorded := a.Spec.Provider != nil && a.Status.Epoch == "" && len(a.Status.Groups) == 0
-	return route.Subjects(p).Include(a.Spec.User, a.Status.Groups) ||
-		unrecorded && slices.ContainsFunc(p.Groups, func(g string) bool { return strings.HasPrefix(g, names.AccountPrefix) })
+func isAmong(p v1alpha1.Principals, a *v1alpha1.Account) bool {
+	return route.Subjects(p).Include(a.Spec.User, a.Status.Groups)
 }
 
 // accountChanged selects the Account events that can change which users have access to an environment. The start or the end of a single

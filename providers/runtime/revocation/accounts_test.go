@@ -1,17 +1,14 @@
 package revocation
 
 import (
-	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/accounttoken"
+	"github.com/steading-dev/steading/gate/signinproto"
 )
 
 // otherTenant returns the roster of an environment that Ada cannot access.
@@ -30,49 +27,32 @@ func (p *platform) accountsIn(r v1alpha1.Roster) []string {
 	return ids
 }
 
-// An observedClient calls a function after it has created an Account.
-type observedClient struct {
-	client.Client
-	created func()
-}
-
-func (c observedClient) Create(ctx context.Context, obj client.Object, o ...client.CreateOption) error {
-	err := c.Client.Create(ctx, obj, o...)
-	if _, ok := obj.(*v1alpha1.Account); ok {
-		c.created()
-	}
-	return err
-}
-
 func TestAFirstSignInEntersOnlyTheUsersRosters(t *testing.T) {
 	p, own := newPlatform(t, true), v1alpha1.Roster{Owners: v1alpha1.Principals{Users: []string{ada}}}
-	signIns, _ := accounttoken.Reconcilers(observedClient{p.api, func() {
-		if len(p.accountsIn(otherTenant()))+len(p.accountsIn(own)) > 0 {
-			t.Error("the Account is in a roster before it has its epoch")
-		}
-		p.editStatus(func(s *v1alpha1.AccountStatus) { s.Ended = []string{"causes a conflict"} })
-	}}, clock.RealClock{})
-	q := &v1alpha1.SignIn{ObjectMeta: inSystem("first"), Spec: adaAtProvider()}
-	q.Spec.Recipient = p.newKey().Recipient().String()
-	p.answer(t.Context(), signIns, q)
-	if status := p.accounts()[0].Status; status.Epoch == "" || len(p.accountsIn(own)) != 1 || len(p.accountsIn(otherTenant())) > 0 {
-		t.Errorf("after the sign-in, the status is %+v", status)
+	_, err := p.replicas[0].SignIn(t.Context(), adaAtProvider())
+	p.check(err)
+	if len(p.accountsIn(own)) != 1 || len(p.accountsIn(otherTenant())) > 0 {
+		t.Errorf("after the sign-in, the status is %+v", p.accounts()[0].Status)
 	}
 }
 
-func TestAUserOfV050WithoutGroupsIsRemovedFromOtherTenantsRosters(t *testing.T) {
-	who := adaAtProvider()
-	p := newPlatform(t, true, oldTicketKey())
-	p.check(p.api.Create(t.Context(), &v1alpha1.Account{
-		ObjectMeta: metav1.ObjectMeta{Name: names.Account(ada)}, Spec: v1alpha1.AccountSpec{User: ada, Provider: who.Provider},
-	}))
-	if len(p.accountsIn(otherTenant())) != 1 {
-		t.Error("a user whose groups are not recorded may be in any group")
-	}
-	_, err := p.replicas[0].SignIn(t.Context(), who)
-	p.check(err)
-	// Issuing a token must not set status.epoch, which would revoke the user's sessions from v0.5.0.
-	if status := p.accounts()[0].Status; status.Epoch != "" || len(p.accountsIn(otherTenant())) > 0 {
-		t.Errorf("after a token was issued, the status is %+v", status)
-	}
+func TestOnlyListedSessionsOfV050AreAccepted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPlatform(t, true, oldTicketKey(), oldSessionKey(t))
+		code := p.invite(ada, false, time.Now().Add(time.Hour))
+		p.editStatus(func(status *v1alpha1.AccountStatus) {
+			status.AcceptedAt, status.Ended = new(metav1.Now()), []string{"revoked"}
+			status.Sessions = []v1alpha1.AccountSession{{ID: "listed", Type: v1alpha1.SessionTerminal, Migrated: true}}
+		})
+		p.pass(time.Second)
+		for id, want := range map[string]bool{"listed": true, "unlisted": false, "revoked": false} {
+			old := &terminal{platform: p, user: ada, sealed: p.oldSession(t, id, code)}
+			if problem := old.call(signinproto.TokenPath).Problem; (problem == "") != want {
+				t.Errorf("the %s session gets the problem %q", id, problem)
+			}
+		}
+		if p.admits(teamHost, p.oldToken()) {
+			t.Error("a URL token without an origin is accepted")
+		}
+	})
 }

@@ -143,7 +143,7 @@ func (r *sessionCloser) disconnect(ctx context.Context, a *v1alpha1.Account, s v
 	for i := range boundaries.Items {
 		b := &boundaries.Items[i]
 		key := closing{s.ID, b.Name}
-		entered := b.Status.Roster != nil && (slices.Contains(s.Environments, b.Name) || mayBeAmong(b.Status.Roster.Owners, a))
+		entered := b.Status.Roster != nil && (slices.Contains(s.Environments, b.Name) || isAmong(b.Status.Roster.Owners, a))
 		if _, done := r.closed.Load(key); done || !entered || meta.WasDeleted(b) {
 			continue
 		}

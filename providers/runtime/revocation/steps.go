@@ -61,8 +61,7 @@ func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParamete
 }
 
 // closeConnections closes all connections to the environment. It tries each container only once, and warns about a failure instead of
-// retrying. The in-pod agent of an earlier release would always reject the command, and every retry would close the connections to the
-// other containers again.
+// retrying, because every retry would close the connections to the other containers again.
 func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp)
 	if err != nil {
@@ -76,8 +75,8 @@ func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryPara
 	return nil
 }
 
-// closeSessionConnections closes the connections of one session. The in-pod agent of a runtime chart before 0.6.0 rejects the command,
-// which only causes a warning. Closing all connections instead would interrupt other users at every sign-out.
+// closeSessionConnections closes the connections of one session. A failure only causes a warning, because closing all connections instead
+// would interrupt other users.
 func (cs clusters) closeSessionConnections(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp, agent.SessionArgument(session))
 	if failed != nil {

@@ -1,7 +1,6 @@
 package revocation
 
 import (
-	"crypto/rand"
 	"fmt"
 	"net/http"
 	"slices"
@@ -30,8 +29,8 @@ const lossAfter = 40 * time.Second
 // A scenario holds the settings for one test run of one way to lose access, which is a column of the table in package table.
 type scenario struct {
 	loss table.Loss
-	// upgraded starts with an Account, keys and credentials from v0.5.0, and makes Ada an owner. Otherwise she is a member.
-	upgraded bool
+	// owner makes Ada an owner. Otherwise she is a member.
+	owner bool
 	// ci gives Ada a CI invitation, which cannot be used in a browser.
 	ci bool
 	// restart stops provider-runtime just before the loss, and starts it 20 seconds later.
@@ -50,7 +49,7 @@ type holder struct {
 func TestEveryCredentialAgainstEveryLossOfAccess(t *testing.T) {
 	for _, loss := range table.Losses() {
 		for variant := range 8 {
-			s := scenario{loss: loss, upgraded: variant&1 != 0, ci: variant&2 != 0, restart: variant&4 != 0}
+			s := scenario{loss: loss, owner: variant&1 != 0, ci: variant&2 != 0, restart: variant&4 != 0}
 			if loss == table.InvitationExpiry && !s.ci {
 				continue // A user's accepted invitation does not expire.
 			}
@@ -70,7 +69,7 @@ func (s scenario) run(t *testing.T) {
 	bensToken := bens.ticket("", bens.grant.Session)
 	p.pass(lossAfter - 3*time.Second)
 	for _, row := range table.Rows() {
-		if works, held := h.checks[row.Credential]; held && !works() || !held && s.upgraded && !s.ci {
+		if works, held := h.checks[row.Credential]; held && !works() || !held && !s.ci {
 			t.Fatalf("%s does not work before the loss", row.Credential)
 		}
 	}
@@ -101,19 +100,12 @@ func (s scenario) run(t *testing.T) {
 
 func (s scenario) setUp(t *testing.T) (p *platform, code string) {
 	t.Helper()
-	var existing []client.Object
-	if s.upgraded {
-		existing = append(existing, oldTicketKey())
-	}
-	p = newPlatform(t, s.upgraded, existing...)
+	p = newPlatform(t, s.owner)
 	expires := time.Now().Add(time.Hour)
 	if s.loss == table.InvitationExpiry {
 		expires = time.Now().Add(lossAfter)
 	}
 	code = p.invite(ada, s.ci, expires)
-	if s.upgraded {
-		p.editStatus(func(status *v1alpha1.AccountStatus) { status.AcceptedAt = new(metav1.Now()) })
-	}
 	p.pass(time.Second)
 	return p, code
 }
@@ -121,35 +113,13 @@ func (s scenario) setUp(t *testing.T) (p *platform, code string) {
 // signIn gets every credential that the scenario allows.
 func (s scenario) signIn(p *platform, code string) *holder {
 	h := &holder{platform: p, checks: map[table.Credential]func() bool{}}
-	if s.upgraded {
-		h.holdOld(s, code)
-	}
-	if s.upgraded && !s.ci { // Her invitation has already been used.
-		h.laptop = h.terminalFrom(h.browserFrom(h.laptop))
-	} else {
-		h.laptop = p.begin(ada, signinproto.Request{Invitation: code})
-	}
+	h.laptop = p.begin(ada, signinproto.Request{Invitation: code})
 	h.holdInTerminal(h.laptop)
 	h.holdInAgent(h.laptop)
 	if !s.ci {
 		h.holdInBrowser(h.browserFrom(h.laptop))
 	}
 	return h
-}
-
-func (h *holder) holdOld(s scenario, code string) {
-	old, token := &terminal{platform: h.platform, user: ada, sealed: h.oldSession("terminal", rand.Text(), code)}, h.oldToken()
-	h.laptop = old
-	h.signOuts = append(h.signOuts, func() { old.call(signinproto.EndPath) })
-	h.checks[table.OldSession] = func() bool { return old.call(signinproto.TokenPath).Problem == "" }
-	h.checks[table.OldURLToken] = func() bool { return h.admits(teamHost, token) }
-	if s.ci {
-		return
-	}
-	b := h.newBrowser()
-	b.cookies[loginHost][httpproto.Cookies{}.Name("login")] = h.oldSession("cookie", rand.Text(), code)
-	h.signOuts = append(h.signOuts, func() { b.status(http.MethodPost, loginURL+httpproto.LoginConfirmSignOutPath) })
-	h.checks[table.OldWebCookie] = func() bool { return b.status(http.MethodGet, loginURL+"/") == http.StatusOK }
 }
 
 func (h *holder) holdInTerminal(t *terminal) {

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -171,15 +172,24 @@ func oldTicketKey() *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: inSystem(names.TicketKey), Data: map[string][]byte{names.KeyField: bytes.Repeat([]byte{5}, ed25519.SeedSize)}}
 }
 
-func (p *platform) oldSession(use, id, code string) string {
+// oldSessionKey returns the key that releases up to v0.10.0 derived from the ticket key of v0.5.0.
+func oldSessionKey(t *testing.T) *corev1.Secret {
+	t.Helper()
 	key, err := hkdf.Key(sha256.New, oldTicketKey().Data[names.KeyField], nil, "steading login sessions", 32)
-	p.check(err)
-	block, err := aes.NewCipher(key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &corev1.Secret{ObjectMeta: inSystem(names.SessionKey), Data: map[string][]byte{names.KeyField: key}}
+}
+
+func (p *platform) oldSession(t *testing.T, id, code string) string {
+	t.Helper()
+	block, err := aes.NewCipher(oldSessionKey(t).Data[names.KeyField])
 	p.check(err)
 	gcm, err := cipher.NewGCMWithRandomNonce(block)
 	p.check(err)
 	plain := fmt.Appendf(nil, `{"sub":%q,"id":%q,"account":%q}`, ada, id, ticket.Digest(code))
-	return base64.RawURLEncoding.EncodeToString(gcm.Seal(nil, nil, plain, []byte(use)))
+	return base64.RawURLEncoding.EncodeToString(gcm.Seal(nil, nil, plain, []byte("terminal")))
 }
 
 func (p *platform) oldToken() string {

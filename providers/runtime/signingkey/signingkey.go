@@ -1,5 +1,5 @@
-// Package signingkey manages the keys that sign tickets and reports, and the key that encrypts sessions. Gates and report receivers get
-// only public keys.
+// Package signingkey manages the keys that sign tickets, reports and Helm's records, and the key that encrypts sessions. Gates and report
+// receivers get only public keys.
 package signingkey
 
 import (
@@ -20,7 +20,7 @@ import (
 
 // Private returns the key from a Secret in steading-system, and creates it on first use. The reader must be uncached.
 func Private(ctx context.Context, from client.Reader, to client.Writer, secret string) (ed25519.PrivateKey, error) {
-	s, err := ensure(ctx, from, to, secret, random)
+	s, err := ensure(ctx, from, to, secret)
 	if err != nil {
 		return nil, err
 	}
@@ -28,43 +28,32 @@ func Private(ctx context.Context, from client.Reader, to client.Writer, secret s
 }
 
 // EnsureSessionKey creates the login service's session key, unless it exists.
-//
-// v0.5.0 derived that key from the ticket key. As long as the ticket key is the one that v0.5.0 created, the session key gets the
-// derived value, so that existing sessions stay readable. From then on the two keys can be replaced separately.
 func EnsureSessionKey(ctx context.Context, from client.Reader, to client.Writer) error {
-	tickets, err := ensure(ctx, from, to, names.TicketKey, random)
-	if err != nil {
-		return err
-	}
-	generate := random
-	if _, independent := tickets.Data[independentField]; !independent {
-		generate = func() ([]byte, error) {
-			return hkdf.Key(sha256.New, tickets.Data[names.KeyField], nil, "steading login sessions", ed25519.SeedSize)
-		}
-	}
-	_, err = ensure(ctx, from, to, names.SessionKey, generate)
+	_, err := ensure(ctx, from, to, names.SessionKey)
 	return err
 }
 
-// independentField is the Secret entry that marks a key from which no other key is derived. Keys that v0.5.0 created do not have this
-// entry.
-const independentField = "independent"
-
-func random() ([]byte, error) {
-	key := make([]byte, ed25519.SeedSize)
-	_, err := rand.Read(key)
-	return key, err
+// ForRecords returns the key that signs Helm's records. It is derived from the ticket key, and is replaced with it. That does no harm,
+// because each Release then signs its records again.
+func ForRecords(ctx context.Context, from client.Reader, to client.Writer) ([]byte, error) {
+	tickets, err := ensure(ctx, from, to, names.TicketKey)
+	if err != nil {
+		return nil, err
+	}
+	return hkdf.Key(sha256.New, tickets.Data[names.KeyField], nil, "steading helm records", sha256.Size)
 }
 
-func ensure(ctx context.Context, from client.Reader, to client.Writer, secret string, generate func() ([]byte, error)) (*corev1.Secret, error) {
+// independentField is the Secret entry that keeps v0.10.0 from deriving the session key from the ticket key after a rollback. Remove it in
+// v0.12.0.
+const independentField = "independent"
+
+func ensure(ctx context.Context, from client.Reader, to client.Writer, secret string) (*corev1.Secret, error) {
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: secret}}
 	at := client.ObjectKeyFromObject(s)
 	err := from.Get(ctx, at, s)
 	if kerrors.IsNotFound(err) {
-		key, failed := generate()
-		if failed != nil {
-			return nil, fmt.Errorf("cannot generate the key for the Secret %s: %w", at, failed)
-		}
+		key := make([]byte, ed25519.SeedSize)
+		_, _ = rand.Read(key) // It never fails.
 		s.Data = map[string][]byte{names.KeyField: key, independentField: []byte("true")}
 		err = to.Create(ctx, s)
 		if kerrors.IsAlreadyExists(err) {

@@ -17,9 +17,7 @@ func TestTheSessionKeyOutlivesTheTicketKeyAndCanBeReplaced(t *testing.T) {
 	secret := func(name string) *corev1.Secret {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}}
 	}
-	fromV050 := secret(names.TicketKey)
-	fromV050.Data = map[string][]byte{names.KeyField: make([]byte, 32)}
-	c := fake.NewClientBuilder().WithObjects(fromV050).Build()
+	c := fake.NewClientBuilder().WithObjects(secret(names.TicketKey)).Build()
 	keyAfterDeleting := func(deleted ...string) []byte {
 		var err error
 		for _, name := range deleted {
@@ -35,8 +33,7 @@ func TestTheSessionKeyOutlivesTheTicketKeyAndCanBeReplaced(t *testing.T) {
 	if !bytes.Equal(first, keyAfterDeleting(names.TicketKey)) {
 		t.Error("a new ticket key has changed the session key")
 	}
-	second := keyAfterDeleting(names.TicketKey, names.SessionKey)
-	if bytes.Equal(first, second) || bytes.Equal(second, keyAfterDeleting(names.SessionKey)) {
+	if bytes.Equal(first, keyAfterDeleting(names.SessionKey)) {
 		t.Error("a deleted session key has come back")
 	}
 }

@@ -49,6 +49,8 @@ type State struct {
 	// Running is the [AnnotationTemplate] of a Deployment that is not stopped. Quick is true if its pods use a quick start.
 	Running string
 	Quick   bool
+	// Image holds the facts that the running Deployment was built from.
+	Image imageconfig.Facts
 }
 
 // Observe returns the quick-start state of a Deployment, given its current pods with their specs, and the UIDs of the namespace's
@@ -60,6 +62,7 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	s := State{Quick: SkipsInitContainers(d)}
 	if ptr.Deref(d.Spec.Replicas, 1) > 0 {
 		s.Running = d.Annotations[AnnotationTemplate]
+		s.Image = imageconfig.Of(d.Annotations)
 	}
 	switch {
 	case slices.ContainsFunc(own, isUnprepared):
@@ -100,7 +103,7 @@ func recordOf(pod corev1.Pod, image imageconfig.Facts, claims map[string]types.U
 		switch c.Name {
 		case imagevolumes.Container, names.RuntimeWaitContainer:
 			report, _ := imagevolumes.ParseReport(ended.Message)
-			if ended.ExitCode != 0 || report.Agent == "" || !ran(c, image) {
+			if ended.ExitCode != 0 || report.Agent == "" || report.Outdated != "" || !ran(c, image) {
 				return nil
 			}
 			r.Report.Agent = report.Agent

@@ -12,7 +12,6 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/setupsteps"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/setupplan"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
@@ -88,17 +87,14 @@ func (p *pod) ulimit() []string {
 	return []string{agent.Path, service.UlimitCommand}
 }
 
-func (p *pod) init() imageconfig.Init { return InitOf(p.Container, p.facts) }
-
-// InitOf returns the init process of a container.
-func InitOf(c steading.Container, facts imageconfig.Facts) imageconfig.Init {
-	switch init := facts.InitFor(c.Service); {
-	case c.Once, finishes(c, facts):
+func (p *pod) init() imageconfig.Init {
+	switch {
+	case p.isOneOff():
 		return imageconfig.NoInit
-	case init == imageconfig.Pause && len(c.Setup) > 0 && len(facts.CommandOf(c.Service)) > 0: // The setup steps must run as the first process.
-		return imageconfig.Agent
+	case p.env.ChooseInit != nil:
+		return p.env.ChooseInit(p.facts, p.Service)
 	default:
-		return init
+		return p.facts.InitFor(p.Service)
 	}
 }
 

@@ -93,9 +93,9 @@ func TestWhichPodsAChangeReplaces(t *testing.T) {
 
 func TestAFollowerWaitsForTheNewestPodOfAServiceWithACheck(t *testing.T) {
 	v := built(t, withProxies())
-	prepare := strings.Join(v.Workloads[2].Spec.Template.Spec.InitContainers[1].Command, " ")
-	if !strings.Contains(prepare, `{"host":"db","healthy":"devops-started-db","current":true}`) {
-		t.Errorf("the app prepares with %s", prepare)
+	command := strings.Join(v.Workloads[2].Spec.Template.Spec.Containers[0].Command, " ")
+	if !strings.Contains(command, `{"host":"db","healthy":"devops-started-db","current":true}`) {
+		t.Errorf("the app runs %s", command)
 	}
 	for _, h := range v.Stack.Hosts {
 		if h.Name == "devops-started-db" && h.Spec.PublishNotReadyAddresses && h.Revision == v.Workloads[0].Spec.Template.Labels["steading.dev/revision"] {

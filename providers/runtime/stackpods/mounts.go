@@ -21,8 +21,8 @@ const (
 	settingsVolume = "settings"
 )
 
-// FailureVolume is the name of the volume at [service.FailureFolder].
-const FailureVolume = "failure"
+// failureVolume is the name of the volume at [service.FailureFolder].
+const failureVolume = "failure"
 
 // dataFolder is the subdirectory of a volume that services mount, because databases reject a directory that contains lost+found.
 const dataFolder = "data"
@@ -46,7 +46,7 @@ func ownMounts() []corev1.VolumeMount {
 }
 
 func (b builder) parts(m steading.Container) *parts {
-	p := &parts{plan: service.Plan{Wait: b.waits(m), KeepAgent: !b.mountsWholeHome()}, whole: ownMounts()}
+	p := &parts{plan: service.Plan{Deliver: deliveries(m), Wait: b.waits(m), KeepAgent: !b.mountsWholeHome()}, whole: ownMounts()}
 	for i, mount := range m.Mounts {
 		own := corev1.VolumeMount{MountPath: mount.Path, ReadOnly: mount.ReadOnly}
 		switch {
@@ -89,7 +89,12 @@ func (p *pod) mountFiles() {
 			p.data[key] = append([]byte(f.Content), content...)
 		}
 		files.Items = append(files.Items, corev1.KeyToPath{Key: key, Path: key, Mode: &mode})
-		p.mounts = append(p.mounts, corev1.VolumeMount{Name: settingsVolume, MountPath: f.Path, SubPath: key, ReadOnly: true})
+		mount := corev1.VolumeMount{Name: settingsVolume, MountPath: f.Path, SubPath: key, ReadOnly: true}
+		if isInitial(f) {
+			p.whole = append(p.whole, mount)
+		} else {
+			p.mounts = append(p.mounts, mount)
+		}
 	}
 	if len(p.Files) > 0 {
 		p.volumes = append(p.volumes, corev1.Volume{Name: settingsVolume, VolumeSource: corev1.VolumeSource{Secret: &files}})
@@ -100,8 +105,11 @@ func (p *pod) mountFiles() {
 	}
 }
 
+// wholeVolume returns the path at which the init container that prepares the volumes mounts one of the pod's volumes.
+func wholeVolume(name string) string { return "/.steading/" + name }
+
 func (p *parts) claim(name, claim string, mount steading.Mount, synced bool) {
-	fill := imagevolumes.Folders{Volume: "/.steading/" + name, Folder: dataFolder}
+	fill := imagevolumes.Folders{Volume: wholeVolume(name), Folder: dataFolder}
 	if synced {
 		p.awaitFiles(fill.Volume, mount)
 	} else if mount.SubPath == "" {
@@ -165,15 +173,10 @@ func (p *parts) addLink(l service.Link, c corev1.Container) {
 // files with their owners.
 func (p *parts) prepare(name, image string, resources corev1.ResourceRequirements) corev1.Container {
 	return corev1.Container{
-		Name: name, Image: image, Command: PrepareCommand(p.plan),
+		Name: name, Image: image, Command: literal(agent.Path, service.PrepareCommand, service.Argument(p.plan)),
 		Resources: resources, VolumeMounts: p.whole,
 		SecurityContext: &corev1.SecurityContext{RunAsUser: new(int64(0)), RunAsGroup: new(int64(0)), SeccompProfile: seccomp()},
 	}
-}
-
-// PrepareCommand returns the command of the init container that executes a plan.
-func PrepareCommand(plan service.Plan) []string {
-	return literal(agent.Path, service.PrepareCommand, service.Argument(plan))
 }
 
 func claimed(name, claim string) corev1.Volume {

@@ -31,6 +31,9 @@ type pod struct {
 	secret string
 	data   map[string][]byte
 
+	// waits holds the conditions that the main container waits for in a full start. The init container waits for those in plan.
+	waits []service.Wait
+
 	// spec is the pod spec for a full start. revision changes with the spec and with the settings.
 	spec     corev1.PodSpec
 	revision string
@@ -53,6 +56,10 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	if p.heldSince() != "" { // Skip waiting for dependencies: the user's command may be meant to fix a dependency.
 		p.plan.Wait = nil
 	}
+	if p.canWaitInContainer() {
+		p.waits = p.plan.Wait
+		p.plan.Wait = nil
+	}
 	p.mountFiles()
 	p.spec = p.commonSpec()
 	switch {
@@ -65,11 +72,6 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	}
 	p.applySite()
 	p.leaders = p.findLeaders()
-	if b.Convert != nil {
-		d := Draft{Container: p.Container, Spec: p.spec, Plan: p.plan, Settings: p.data, Leaders: p.leaders}
-		b.Convert(&d)
-		p.spec, p.leaders = d.Spec, d.Leaders
-	}
 	// Package helm does this for every pod. It is done here too, so that it changes the revision, and so that skipinit.Undo restores it.
 	b.Site.Egress.AddTo(&p.spec)
 	p.revision = Digest(p.spec, p.settings.Version, p.Files)
@@ -150,14 +152,15 @@ func (p *pod) completeService() {
 		p.keep(p.Name, service.OnceFolder, "")
 	}
 	if p.Retries != nil {
-		p.volumes = append(p.volumes, emptyVolume(FailureVolume, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("1Mi"))}))
-		p.mounts = append(p.mounts, corev1.VolumeMount{Name: FailureVolume, MountPath: service.FailureFolder})
+		p.volumes = append(p.volumes, emptyVolume(failureVolume, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("1Mi"))}))
+		p.mounts = append(p.mounts, corev1.VolumeMount{Name: failureVolume, MountPath: service.FailureFolder})
 	}
 	p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	p.spec.Volumes = append(p.spec.Volumes, p.volumes...)
 	p.spec.InitContainers = slices.Concat(p.spec.InitContainers, []corev1.Container{p.prepare(imagevolumes.Container, p.Image, p.resources)}, p.link)
 	main := p.main(names.ServiceContainer, p.Image)
 	main.VolumeMounts = append(slices.Clone(p.mounts), agentMount())
+	p.addWait(&main)
 	if p.Once {
 		p.spec.InitContainers = append(p.spec.InitContainers, main)
 		main = p.env.agentContainer("completed", p.resources)

@@ -10,6 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/probe"
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/service"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -28,6 +30,18 @@ func (p *pod) addProbes(c *corev1.Container) {
 		c.StartupProbe = commandStartedProbe()
 		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
+}
+
+// minReadySeconds returns how long the pod must be ready before its Deployment is available. A runtime that only idles needs no delay,
+// because it runs nothing that could crash.
+func (p *pod) minReadySeconds() int32 {
+	line := p.facts.CommandOf(p.Service)
+	isOwn := slices.Equal(line, process.IdleCommand()) || slices.Equal(line, []string{agent.Path, service.RestCommand})
+	isPrompt := len(p.Command)+len(p.Args) == 0 && p.Terminal && process.IsPrompt(line) // The image may not have a shell that the user names.
+	if p.IsRuntime() && !p.env.DelayIdle && (isOwn || isPrompt) {
+		return 0
+	}
+	return p.MinReadySeconds()
 }
 
 // survivalSeconds is how long a command without a ready check has to run before it counts as healthy.

@@ -106,7 +106,10 @@ func (p *pod) homeMounts() []corev1.VolumeMount {
 // prepareHome returns the init container that prepares the home volume. It runs in the runtime's image but without its mounts, so that the
 // image's files, user and VOLUMEs are visible.
 func (p *pod) prepareHome(main corev1.Container) corev1.Container {
-	size := strconv.FormatInt(p.env.Workspace.Share.Storage.Value(), 10)
+	prepare := []string{agent.Path, "prepare"}
+	if p.env.PassHomeSize {
+		prepare = append(prepare, strconv.FormatInt(p.env.Workspace.Share.Storage.Value(), 10))
+	}
 	as, kept := p.switchUserCommand(), p.facts.Volumes
 	if p.startsAsRoot() && p.Home.Path != "" {
 		as = []string{agent.Path, service.HandOverCommand, p.User}
@@ -116,7 +119,7 @@ func (p *pod) prepareHome(main corev1.Container) corev1.Container {
 	}
 	return corev1.Container{
 		Name: imagevolumes.Container, Image: main.Image, Resources: p.resources, SecurityContext: main.SecurityContext,
-		Command:      literal(slices.Concat(as, []string{agent.Path, "prepare", size, p.Home.Path, p.WorkingDir}, kept)...),
+		Command:      literal(slices.Concat(as, prepare, []string{p.Home.Path, p.WorkingDir}, kept)...),
 		VolumeMounts: []corev1.VolumeMount{{Name: homeVolume, MountPath: "/.steading/volume"}, agentMount()},
 	}
 }

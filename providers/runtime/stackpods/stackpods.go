@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -50,22 +49,16 @@ type Input struct {
 	Restarts v1alpha1.Restarts
 	// Renewals are the values of [names.AnnotationRenewal], by container.
 	Renewals map[string]string
-	// Convert adapts each pod to the chart of an earlier release. It is nil for the current chart.
-	Convert func(*Draft)
-	// NoRevisionKey omits [service.RevisionVariable], which the pods of charts before 0.10.0 do not have.
+	// ChooseInit replaces [imageconfig.Facts.InitFor] for the chart of an earlier release. It is nil for the current chart.
+	ChooseInit func(imageconfig.Facts, steading.Service) imageconfig.Init
+	// DelayIdle delays the readiness of a runtime that only idles like that of any other, as with charts before 0.11.0.
+	DelayIdle bool
+	// NoRevisionKey omits the variable that requires the Secret of the pod's revision. Charts before 0.10.0 do not have it.
 	NoRevisionKey bool
-}
-
-// A Draft holds a pod's spec for a full start, before the pod's revision, Deployment and quick start are derived from that spec.
-type Draft struct {
-	Container steading.Container
-	Spec      corev1.PodSpec
-	// Plan is the plan that was passed to [PrepareCommand].
-	Plan service.Plan
-	// Settings holds the content of the container's Secret.
-	Settings map[string][]byte
-	// Leaders are the containers whose replacement requires replacing this pod too.
-	Leaders []string
+	// PassHomeSize passes the home's size to the agent, as charts before 0.11.0 require. A change of the size then restarts the runtime.
+	PassHomeSize bool
+	// WaitInInit makes every full start wait for dependencies in an init container, as with charts before 0.11.0.
+	WaitInInit bool
 }
 
 // Values holds the runtime chart's values "stack" and "workloads". The chart's values.yaml describes them.
@@ -108,6 +101,22 @@ type builder struct {
 
 // Build returns the chart's values for the pods. An error means that the Environment's spec is invalid, and explains what to change.
 func Build(in Input) (Values, error) {
+	// Try the running pods' commands first. A container whose pod is replaced for another reason gets its image's current command.
+	for moved := in.movedCommands(); len(moved) > 0; {
+		v, err := build(in.withRunningCommands(moved))
+		if err != nil {
+			break
+		}
+		staying := slices.DeleteFunc(slices.Clone(moved), func(name string) bool { return v.templateOf(name) != in.Starts[name].Running })
+		if len(staying) == len(moved) {
+			return v, nil
+		}
+		moved = staying
+	}
+	return build(in)
+}
+
+func build(in Input) (Values, error) {
 	b := builder{Input: in, stack: in.Workspace.GetStack(), containers: in.Workspace.Containers()}
 	for _, c := range b.containers {
 		if err := in.Facts[c.Name].Check(); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -29,6 +30,21 @@ func TestNoFieldOfTheRuntimeIsDroppedFromItsContainer(t *testing.T) {
 			t.Errorf("spec.runtime's %s is dropped: copy it in Runtime.Container", field)
 		}
 	})
+}
+
+func TestEnlargingTheHomeChangesNoPod(t *testing.T) {
+	build := func(size string) []Workload {
+		in := shop()
+		in.Workspace.Share.Storage = resource.MustParse(size)
+		v, err := Build(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return v.Workloads
+	}
+	if !reflect.DeepEqual(build("2Gi"), build("4Gi")) {
+		t.Error("the pods depend on the size of the home")
+	}
 }
 
 func TestEachCommonFieldReachesBothPods(t *testing.T) {
@@ -260,6 +276,24 @@ func TestTheReasonForRepeatedFullStartsIsReported(t *testing.T) {
 				t.Errorf("the obstacle is %q, want %q", got, want)
 			}
 		}
+	}
+}
+
+func TestAMovedTagChangesTheCommandOnlyWithTheNextRestart(t *testing.T) {
+	c := newCluster(t)
+	c.deploy(false)
+	command := func() string {
+		return strings.Join(c.deployments["db"].Spec.Template.Spec.Containers[0].Command[1:], " ")
+	}
+	c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestB, Cmd: []string{"other"}}
+	for range 2 {
+		if c.deploy(false); command() != "init 10 serve" {
+			t.Errorf("the running pod has the command %q", command())
+		}
+	}
+	c.in.Workspace.Stack.Services[0].WorkingDir = "/changed"
+	if c.deploy(false); command() != "init 10 other" {
+		t.Errorf("the changed pod has the command %q", command())
 	}
 }
 

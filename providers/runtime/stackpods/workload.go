@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
@@ -54,7 +55,7 @@ func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Res
 // deployment returns the Deployment for a full start. Its selector never changes.
 func (p *pod) deployment() appsv1.Deployment {
 	d := appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Annotations: p.annotations()}, Spec: appsv1.DeploymentSpec{
-		Replicas: new(int32(1)), MinReadySeconds: p.MinReadySeconds(), Strategy: appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType},
+		Replicas: new(int32(1)), MinReadySeconds: p.minReadySeconds(), Strategy: appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType},
 		// Pulling a large image or cloning a large repository can take longer than the default deadline of ten minutes.
 		ProgressDeadlineSeconds: new(int32(1800)),
 		Selector:                p.selector(),
@@ -89,6 +90,9 @@ func (p *pod) deployment() appsv1.Deployment {
 	t.Labels = maps.Clone(d.Spec.Selector.MatchLabels)
 	t.Labels[names.LabelRevision] = p.revision
 	t.Annotations = map[string]string{defaultContainer: names.ServiceContainer, names.AnnotationMemory: p.resources.Limits.Memory().String()}
+	if len(p.waits) > 0 {
+		t.Annotations[podstate.AnnotationWaits] = "true"
+	}
 	return d
 }
 
@@ -129,6 +133,8 @@ func (p *pod) fullStartReason() string {
 		return "a builder prepares its volume at each start"
 	case len(p.PostStart) > 0: // In a quick start, the hook would block the kubelet while the container waits for other services.
 		return "postStart needs init containers that wait for its dependencies"
+	case len(p.plan.Deliver) > 0: // A restore may have put other versions of the project's files on the volume.
+		return "a writable bind mount gets the project's files at each start: add :ro to the mounts that need no writes"
 	case p.DockerResolver:
 		return "dockerResolver needs a sidecar"
 	case len(p.link) > 0:
@@ -157,7 +163,7 @@ func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	if len(line) == 0 {
 		return
 	}
-	start := service.Start{Filled: slices.Clone(r.Report.Filled), Wait: p.plan.Wait}
+	start := service.Start{Filled: slices.Clone(r.Report.Filled), Wait: slices.Concat(p.plan.Wait, p.waits)}
 	if p.IsRuntime() && p.env.repository() != nil {
 		start.Filled = append(start.Filled, p.clonePath())
 	}

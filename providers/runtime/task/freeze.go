@@ -47,11 +47,15 @@ func (e *external) pollEvery() time.Duration {
 }
 
 // freeze keeps the runtime and the services frozen as the Task's hold (its pause of the environment) requests. It reports whether each of
-// them is now either frozen or known not to be freezable. A workload that cannot be frozen is scaled to zero instead.
+// them is now either frozen or known not to be freezable. A workload that cannot be frozen is scaled to zero instead, unless it is
+// spared.
 func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ error) {
 	if e.want.Hold.Freeze == "" {
 		_, err := e.thaw(ctx, e.seen.Freezes())
 		return true, err
+	}
+	if err := e.thawNeeded(ctx, all); err != nil {
+		return false, err
 	}
 	if unplanned := all.where(e.awaitsFreeze); len(unplanned) > 0 {
 		e.RequeueNow()
@@ -64,18 +68,33 @@ func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ e
 		return f.Pod == "" || f.RenewedAt != nil && e.now.Sub(f.RenewedAt.Time) < renewEvery
 	})
 	var err error
-	for _, a := range e.execInPods(ctx, due, freeze.Command(string(e.task.UID), thawAfter, e.want.Hold.Freeze == v1alpha1.FreezeAll)) {
+	command := func(f *v1alpha1.FreezeObservation) []string {
+		return freeze.Command(string(e.task.UID), thawAfter, e.want.Hold.Freeze == v1alpha1.FreezeAll && !f.Spared)
+	}
+	for _, a := range e.execInPods(ctx, due, command) {
 		err = errors.Join(err, e.noteFreeze(a))
 	}
 	return err == nil && e.seen.Ended == nil, err
 }
 
-// refusePartial thaws the pods in which a process could not be frozen, if the hold requires all processes to be frozen.
+// thawNeeded thaws the workloads that a restore has frozen, and now needs for a dump, a check or a hook.
+func (e *external) thawNeeded(ctx context.Context, all workloads) error {
+	var needed []*v1alpha1.FreezeObservation
+	for _, w := range all {
+		if e.want.Hold.Closed && e.up(w) && w.isRuntimeOrService(e.want.Identity.Tenant) && e.freezeOf(w) != nil {
+			needed = append(needed, e.freezeOf(w))
+		}
+	}
+	_, err := e.thaw(ctx, needed)
+	return err
+}
+
+// refusePartial thaws the stoppable pods in which a process could not be frozen, if the hold requires all processes to be frozen.
 func (e *external) refusePartial(ctx context.Context) error {
 	if e.want.Hold.Freeze != v1alpha1.FreezeAll {
 		return nil
 	}
-	partial := slices.DeleteFunc(e.seen.Freezes(), func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" || f.Running == "" })
+	partial := slices.DeleteFunc(e.seen.Freezes(), func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" || f.Running == "" || f.Spared })
 	for _, f := range partial {
 		f.Refused = f.Running + " cannot be frozen, and files in the home volume kept changing"
 	}
@@ -90,9 +109,12 @@ func (e *external) noteFreeze(a agentResponse) error {
 	case a.Held:
 		f.RenewedAt = new(metav1.NewTime(e.now))
 		f.Running = cmp.Or(f.Running, a.running())
+		if f.Spared && f.Running != "" {
+			f.Refused = cmp.Or(f.Refused, f.Running+" cannot be frozen"+a.remedy())
+		}
 	case f.RenewedAt == nil:
 		// The first freeze failed, so the workload is stopped instead. Stopping it also ends a freeze that succeeded but whose response was
-		// lost.
+		// lost. In a spared workload, the timer ends such a freeze.
 		f.Pod = ""
 		f.Refused = a.refusal()
 	case a.err != nil && e.now.Sub(f.RenewedAt.Time) < thawAfter:
@@ -107,12 +129,13 @@ func (e *external) noteFreeze(a agentResponse) error {
 func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservation) (lasted bool, err error) {
 	lasted = true
 	frozen := slices.DeleteFunc(freezes, func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" })
-	for _, a := range e.execInPods(ctx, frozen, freeze.ThawCommand(string(e.task.UID))) {
+	command := func(*v1alpha1.FreezeObservation) []string { return freeze.ThawCommand(string(e.task.UID)) }
+	for _, a := range e.execInPods(ctx, frozen, command) {
 		if a.err != nil && e.mayBeFrozen(ctx, a.freeze) {
 			err = errors.Join(err, errors.Wrapf(a.err, "cannot unfreeze pod %s, which unfreezes automatically within a minute", a.freeze.Pod))
 			continue
 		}
-		if a.freeze.Refused != "" {
+		if a.freeze.Refused != "" && !a.freeze.Spared {
 			a.freeze.Refused += a.remedy()
 		}
 		a.freeze.Pod = ""
@@ -162,11 +185,11 @@ func (a agentResponse) remedy() string {
 	if !a.NoInit {
 		return ""
 	}
-	return ` (to avoid the restart, set "init: true")`
+	return ` (to freeze it, set "init: true")`
 }
 
 // execInPods runs a command in all pods concurrently, so that the pause does not grow with the number of services.
-func (e *external) execInPods(ctx context.Context, freezes []*v1alpha1.FreezeObservation, command []string) []agentResponse {
+func (e *external) execInPods(ctx context.Context, freezes []*v1alpha1.FreezeObservation, command func(*v1alpha1.FreezeObservation) []string) []agentResponse {
 	answers := make([]agentResponse, len(freezes))
 	var asking sync.WaitGroup
 	for i, f := range freezes {
@@ -176,7 +199,7 @@ func (e *external) execInPods(ctx context.Context, freezes []*v1alpha1.FreezeObs
 				container = names.ServiceContainer
 			}
 			var report freeze.Report
-			out, err := e.exec(ctx, e.boundary.Namespace, f.Pod, container, command)
+			out, err := e.exec(ctx, e.boundary.Namespace, f.Pod, container, command(f))
 			if err == nil {
 				err = json.Unmarshal(out, &report)
 			}

@@ -42,12 +42,26 @@ func (e *external) awaitsFreeze(w workload) bool {
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.isIdle() || w.isStopped() {
 		return false
 	}
+	if e.want.Hold.Closed { // A restore stops the workloads in its scope. Any other workload may be a client of a restored server.
+		return !e.mayStop(w)
+	}
 	outside := slices.ContainsFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Declaration.External() })
 	return !w.isService() || w.writesVolume() || len(e.want.Hold.Up) > 0 || outside
 }
 
-// scaled reports whether a workload is scaled, rather than frozen or left running, during a pause that freezes pods.
+// mayStop reports whether the hold allows scaling a workload to zero.
+func (e *external) mayStop(w workload) bool {
+	return (e.want.Hold.MayStop(w.ref()) || e.savesOnShutdown(w)) && !slices.Contains(e.want.Hold.Spare, w.service())
+}
+
+// scaled reports whether the hold sets a workload's replicas, instead of freezing the workload or leaving it running.
 func (e *external) scaled(w workload) bool {
+	switch {
+	case !e.mayStop(w):
+		return e.up(w)
+	case e.want.Hold.Freeze == "", e.want.Hold.Closed:
+		return true
+	}
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) {
 		// If the hold does not require all processes to be frozen, it protects only the home volume, so components may keep running too.
 		return e.want.Hold.Freeze == v1alpha1.FreezeAll || !e.seen.Frozen()
@@ -90,7 +104,7 @@ func (w workload) writesVolume() bool {
 	})
 }
 
-// planFreezes records for each workload the pod to freeze, or the reason why it is stopped instead. The plan is written to the status
+// planFreezes records for each workload the pod to freeze, or the reason why it is not frozen. The plan is written to the status
 // before anything is frozen.
 func (e *external) planFreezes(ctx context.Context, due workloads) error {
 	running, err := e.runningPods(ctx)
@@ -110,7 +124,7 @@ func (e *external) planFreezes(ctx context.Context, due workloads) error {
 }
 
 func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObservation {
-	f := v1alpha1.FreezeObservation{Service: w.service(), Refused: e.refusal(w, own)}
+	f := v1alpha1.FreezeObservation{Service: w.service(), Refused: e.refusal(w, own), Spared: !e.mayStop(w)}
 	if f.Refused == "" {
 		f.Pod = own[0].Name
 		if len(w.template.Spec.Containers) > 1 {
@@ -136,13 +150,13 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 	switch {
 	case e.savesOnShutdown(w):
 		return "it is not dumped, and writes its recent keys to disk only when it stops"
-	case down >= 0:
+	case down >= 0 && e.mayStop(w):
 		return "its store " + e.seen.Inventory.Stores[down].Name + " can only be dumped while the workload is stopped"
 	case !slices.ContainsFunc(main.VolumeMounts, mountsAgent):
 		return "its pod has no agent, which is added when spec.runtime is set"
 	case main.LivenessProbe != nil && (len(main.Command) > 0 || ptr.Deref(pod.ShareProcessNamespace, false)):
 		return "its liveness probe would fail while the container is frozen"
-	case len(pod.Containers) > 1 && e.want.Hold.Freeze == v1alpha1.FreezeAll:
+	case len(pod.Containers) > 1 && e.want.Hold.Freeze == v1alpha1.FreezeAll && e.mayStop(w):
 		return "docker" + notAlone
 	default:
 		return ""

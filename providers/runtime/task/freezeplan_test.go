@@ -123,7 +123,7 @@ func TestAServiceThatCannotBeFrozenIsStoppedOnlyForFreezeAll(t *testing.T) {
 
 func TestARefusalNamesItsCause(t *testing.T) {
 	for want, a := range map[string]agentResponse{
-		"sh" + notAlone + ` (to avoid the restart, set "init: true")`:                {Report: freeze.Report{Running: "sh", NoInit: true}},
+		"sh" + notAlone + ` (to freeze it, set "init: true")`:                        {Report: freeze.Report{Running: "sh", NoInit: true}},
 		"another user's sshd" + notAlone:                                             {Report: freeze.Report{Running: "another user's sshd"}},
 		"its agent did not respond in time, possibly because the node is overloaded": {err: context.Canceled},
 		"its agent cannot freeze the container":                                      {err: os.ErrNotExist},

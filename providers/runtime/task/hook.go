@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -164,18 +163,24 @@ func (h hook) noteError(ctx context.Context, c *command) {
 	}
 }
 
-// commandLine returns the container, and the command line that runs the hook with its variables as the container's user.
-func (h hook) commandLine() (container string, line []string) {
+// entry returns the hook's container, and the start of a command line that runs as the container's user.
+func (h hook) entry() (container string, asUser []string) {
 	c, _ := h.workload.container(h.declared.Container) // Ignore the error: if the container is missing, the cluster rejects the command.
 	for _, v := range c.Env {
 		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, mountsAgent) {
-			line = []string{agent.Path, service.AsCommand, v.Value}
+			asUser = []string{agent.Path, service.AsCommand, v.Value}
 		}
 	}
-	if len(h.variables) > 0 { // Use env, because Kubernetes exec cannot set variables.
-		line = slices.Concat(line, []string{"env"}, h.variables)
+	return c.Name, asUser
+}
+
+// commandLine returns the container, and the command line that runs the hook with its variables.
+func (h hook) commandLine() (container string, line []string) {
+	container, line = h.entry()
+	if !h.repeatable() { // Use env, because Kubernetes exec cannot set variables.
+		line = slices.Concat(line, []string{"env", h.mark()}, h.variables)
 	}
-	return c.Name, append(line, h.declared.Command(h.state.Event)...)
+	return container, append(line, h.declared.Command(h.state.Event)...)
 }
 
 // unfinished handles a command whose exit was not observed, and which may therefore still be running. If interrupted is true, the hook is
@@ -196,22 +201,29 @@ func (h hook) unfinished(why string, interrupted bool) {
 // lateTries is the number of attempts up to which an interrupted repeatable hook is retried, no matter how long the provider was down.
 const lateTries = 100
 
-// stop terminates the hook's command by stopping its pod, which is the only way that Kubernetes offers. The workload is started again
-// later, either by the Task's hold or when the hold is lifted.
+// killScript kills each process whose environment contains $0, with its process group. It uses only builtins of the shell, whose read
+// skips the null bytes between the variables.
+const killScript = `for p in /proc/[0-9]*; do
+  while read -r variables || [ -n "$variables" ]; do
+    case $variables in *"$0"*) kill -9 "-${p#/proc/}" "${p#/proc/}";; esac
+  done <"$p/environ"
+done 2>/dev/null; exit 0`
+
+// mark returns the variable that identifies the processes of the Task's hooks.
+func (h hook) mark() string { return "STEADING_HOOK_ID=" + string(h.task.UID) }
+
+// stop kills the hook's processes. Kubernetes cannot stop a command, and stopping the pod would erase its data outside volumes.
 func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
-	w := h.workload
-	gone := !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.UID == h.state.PodUID })
-	claims := &corev1.PersistentVolumeClaimList{}
-	if err := h.list(ctx, claims); err != nil {
-		return err
-	}
-	switch {
-	case gone, w.Object == nil, w.losesVolumes(), w.deletingOf(claims.Items) != "":
-	case w.replicas > 0:
-		before, _ := w.beforePause()
-		return h.set(ctx, w.Object, "replicas", 0, new(strconv.Itoa(int(before))))
-	case h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*podStartTimeout: // Wait only for a limited time, because a pod on a dead node never stops.
-		return nil
+	if h.workload.Object != nil && slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.UID == h.state.PodUID }) {
+		container, asUser := h.entry()
+		_, err := h.run(ctx, h.boundary.Namespace, h.state.Pod, container, append(asUser, "sh", "-c", killScript, h.mark()))
+		// Retry only for a limited time, because a pod on a dead node never responds.
+		if errors.Is(err, clusterclient.ErrUnfinished) && h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*podStartTimeout {
+			return errors.Wrapf(err, "cannot kill %s", h.state.Describe())
+		}
+		if err != nil {
+			h.fail(fmt.Sprintf("%s. The hook may still be running, because sh could not kill it: %v", h.state.Message, err))
+		}
 	}
 	h.state.State = v1alpha1.HookFailed
 	return nil

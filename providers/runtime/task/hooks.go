@@ -87,7 +87,7 @@ func (e *external) hookFor(call v1alpha1.HookCall, all workloads) hook {
 }
 
 // runHooks advances the requested hooks, and returns a message about what the Task is waiting for. Until the workloads are scaled, it
-// advances only beforeBackup hooks and hooks whose pod has to stop.
+// advances only beforeBackup hooks and hooks that have to be killed.
 func (e *external) runHooks(ctx context.Context, all workloads, scaled bool) (string, error) {
 	for _, call := range e.want.Hooks {
 		seen := e.seen.Hook(call.Of, call.Event)

@@ -3,6 +3,7 @@ package task
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -27,16 +28,23 @@ type app struct {
 	maintenance bool
 	// ran lists the commands that have finished.
 	ran []string
-	// hangs is a command that never exits, and hangsIn is the pod in which it started.
+	// hangs is a command that never exits, and hangsIn is the pod in which it started. killed is true once the command was killed.
 	hangs   string
 	hangsIn types.UID
+	killed  bool
 	// fails is a command that exits with 1, and prints the database's key.
 	fails    string
 	warnings []string
 }
 
+var markPattern = regexp.MustCompile(`^env STEADING_HOOK_ID=\S* `)
+
 func (w *world) runHook(ctx context.Context, _, pod, _ string, command []string) (clusterclient.Output, error) {
-	line := strings.Join(command, " ")
+	if slices.Contains(command, killScript) {
+		w.app.killed = true
+		return clusterclient.Output{}, nil
+	}
+	line := markPattern.ReplaceAllString(strings.Join(command, " "), "")
 	if w.node.frozen && pod == runtimePod {
 		w.Errorf("%s runs in a frozen pod", line)
 	}
@@ -136,11 +144,11 @@ func (w *world) hang() {
 	w.app.hangsIn = w.node.pods[runtimePod].UID
 }
 
-// outliveHook reconciles until a condition holds. The hanging command keeps enabling maintenance mode for as long as its pod exists.
+// outliveHook reconciles until a condition holds. The hanging command keeps enabling maintenance mode until it is killed.
 func (w *world) outliveHook(what string, done func() bool) {
 	w.Helper()
 	w.until(what, func() bool {
-		if pod := w.node.pods[runtimePod]; pod != nil && pod.UID == w.app.hangsIn {
+		if pod := w.node.pods[runtimePod]; pod != nil && pod.UID == w.app.hangsIn && !w.app.killed {
 			w.app.maintenance = true
 		}
 		return done()
@@ -179,6 +187,9 @@ func TestABackupContinuesAfterAHookTimesOut(t *testing.T) {
 	if h := w.seen().Hook(names.RuntimeContainer, steading.BeforeBackup); h.State != v1alpha1.HookFailed || !strings.Contains(h.Message, "within 1s") {
 		t.Errorf("the hook is %+v", h)
 	}
+	if pod := w.node.pods[runtimePod]; pod == nil || pod.UID != w.app.hangsIn {
+		t.Error("the hook's pod was stopped")
+	}
 	w.deleteTask()
 	w.wantOutOfMaintenance()
 }
@@ -216,7 +227,7 @@ func (w *world) hookLog() string {
 
 // Maintenance mode must end even though an earlier hook has failed. A hook runs only once its workload is up.
 func TestMaintenanceModeEndsAfterARestore(t *testing.T) {
-	const blank = "env STEADING_RESTORE=clone blank"
+	const blank = "STEADING_RESTORE=clone blank"
 	for fails, want := range map[string][]string{"": {blank, "up"}, blank: {"up"}} {
 		w := withHooks(t, &lostwrites.Line{}, 0)
 		w.start("home", homeStore, hold())

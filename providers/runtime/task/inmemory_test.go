@@ -68,7 +68,7 @@ spec:
       volumes: [{name: home, persistentVolumeClaim: {claimName: %s}}, {name: data, persistentVolumeClaim: {claimName: data}}]`,
 		service.KeptFolder("queue", "/var/lib/queue"), service.OnceFolder, service.KeptFolder("queue", service.OnceFolder), names.HomeClaim("acme")))
 	in := contents{tenant: "acme", restores: true, workloads: workloads{{Object: d, kind: "Deployment", template: d.Spec.Template}}}
-	if have := in.inventory().ImageVolumes; !slices.Equal(have, []v1alpha1.ImageVolume{{Service: "queue", Path: "/var/lib/queue"}}) {
+	if have := in.inventory().ImageVolumes; !slices.Equal(have, []v1alpha1.ImageVolume{{Service: "queue", Workload: "Deployment/queue", Path: "/var/lib/queue"}}) {
 		t.Errorf("got %+v", have)
 	}
 }

@@ -36,9 +36,11 @@ type contents struct {
 	environment string
 	components  []component
 	workloads   workloads
-	services    []corev1.Service
-	claims      []corev1.PersistentVolumeClaim
-	cronJobs    []batchv1.CronJob
+	// containers are the definitions of the runtime and the services.
+	containers []steading.Container
+	services   []corev1.Service
+	claims     []corev1.PersistentVolumeClaim
+	cronJobs   []batchv1.CronJob
 	// lost lists the names of the PersistentVolumeClaims whose data is gone. A new PersistentVolumeClaim may have the same name.
 	lost []string
 	// restores is true if the inventory is for a restore.
@@ -59,6 +61,9 @@ func (e *external) takeInventory(ctx context.Context, all workloads) (string, er
 	}
 	in := contents{tenant: e.want.Identity.Tenant, environment: e.want.Identity.Environment, restores: len(e.want.Expected) > 0}
 	for _, r := range releases {
+		if r.Spec.ForProvider.Component == nil {
+			in.containers = r.Spec.ForProvider.Workspace.Containers()
+		}
 		if r.Spec.ForProvider.Component != nil {
 			c, err := e.component(ctx, r.Spec.ForProvider)
 			if err != nil {
@@ -98,6 +103,7 @@ func (e *external) takeInventory(ctx context.Context, all workloads) (string, er
 	if err != nil {
 		return "", err
 	}
+	found.Workloads = in.foundWorkloads(found.Stores)
 	found.Hooks = findHooks(e.want.DeclaredHooks, in.workloads)
 	if err := e.saveSecrets(ctx, &found); err != nil {
 		return "", err
@@ -144,7 +150,7 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 		}
 		in.claims = append(in.claims, claim)
 	}
-	return nil
+	return e.createRetained(ctx, in)
 }
 
 // unclaimed returns the PersistentVolumeClaims that do not exist yet, that StatefulSets would create when they start, and for which the
@@ -218,7 +224,7 @@ func (in contents) imageVolumes() (all []v1alpha1.ImageVolume) {
 		for _, m := range c.VolumeMounts {
 			onHome := m.Name == w.volumeOf(names.HomeClaim(in.tenant)) && path.IsAbs(m.MountPath)
 			if onHome && m.MountPath != service.OnceFolder && m.SubPath == service.KeptFolder(w.service(), m.MountPath) {
-				all = append(all, v1alpha1.ImageVolume{Service: w.service(), Path: m.MountPath})
+				all = append(all, v1alpha1.ImageVolume{Service: w.service(), Workload: w.ref(), Path: m.MountPath})
 			}
 		}
 	}
@@ -238,9 +244,14 @@ func (in contents) volume(c corev1.PersistentVolumeClaim, others []v1alpha1.Foun
 	found := v1alpha1.FoundStore{
 		StoreReference: ref, Declaration: steading.Store{Name: datastores.Volume, Recipe: datastores.Volume},
 		VolumeClaim: c.Name, Shared: in.shared(c, users), Capacity: max(c.Spec.Resources.Requests.Storage().Value(), c.Status.Capacity.Storage().Value()),
+		SinglePod: slices.Contains(c.Spec.AccessModes, corev1.ReadWriteOncePod),
+	}
+	if len(users) == 0 {
+		found.Retained = describeRetained(c)
 	}
 	for _, w := range users {
 		found.Users = append(found.Users, w.ref())
+		found.BoundToNamespace = found.BoundToNamespace || of != names.RuntimeContainer && w.boundToNamespace()
 	}
 	return found
 }

@@ -21,8 +21,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
-// pause freezes the runtime and the services, and scales the other workloads to zero. Workloads that the Task needs are scaled up instead.
-// It returns a message about what it is waiting for until all workloads have scaled.
+// pause freezes the runtime and the services, and scales the other workloads in the hold's scope to zero. Workloads that the Task needs
+// are scaled up instead. It returns a message about what it is waiting for until all workloads have scaled.
 func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold == nil {
 		return "", e.resume(ctx)
@@ -33,7 +33,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	for _, w := range all.where(e.savesOnShutdown) { // The servers that depend on this service are already running.
 		e.needed = slices.DeleteFunc(e.needed, func(ref string) bool { return ref == w.ref() })
 	}
-	if lose := all.where(func(w workload) bool { return w.losesVolumes() && (!e.up(w) || w.replicas == 0) }); len(lose) > 0 {
+	if lose := all.where(func(w workload) bool { return w.losesVolumes() && e.mayStop(w) && (!e.up(w) || w.replicas == 0) }); len(lose) > 0 {
 		e.end(v1alpha1.ReasonCannotRun, lose[0].ref()+" would lose its volumes at zero replicas: set its persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 		return "", nil
 	}
@@ -46,6 +46,9 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if waiting, err := e.runHooks(ctx, all, false); waiting != "" || err != nil {
 		return waiting, err
 	}
+	if err := e.checkSaves(ctx, all); err != nil || e.seen.Ended != nil {
+		return pausing, err
+	}
 	if decided, err := e.freeze(ctx, all); !decided || err != nil {
 		return pausing, err
 	}
@@ -53,10 +56,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.seen.Frozen() {
 		still = v1alpha1.RuntimeFrozen
 	}
-	if e.want.Hold.Freeze != "" {
-		all = all.where(e.scaled)
-	}
-	all, err := e.stoppable(ctx, all.where(func(w workload) bool { return !slices.Contains(e.want.Hold.Spare, w.service()) }))
+	all, err := e.stoppable(ctx, all.where(e.scaled))
 	if err != nil || e.seen.Ended != nil {
 		return pausing, err
 	}

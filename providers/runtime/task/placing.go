@@ -2,12 +2,16 @@ package task
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -20,13 +24,19 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	if len(claims) == 0 {
 		return
 	}
-	// Most volumes attach to only one node, so colocate the pod with a running workload that uses one of the pod's volumes.
-	for _, w := range slices.Concat(workloads{like}, all) {
-		if w.replicas > 0 && slices.ContainsFunc(claims, func(claim string) bool { return w.volumeOf(claim) != "" }) {
-			pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
-				LabelSelector: &metav1.LabelSelector{MatchLabels: w.template.Labels}, TopologyKey: corev1.LabelHostname,
-			}}}}
-			return
+	near := claims
+	if len(e.want.Expected) > 0 && like.Object != nil { // The workload has to start on the node of its volumes that are still in use.
+		near = slices.Concat(claims, like.claimsBeside(claims[0]))
+	}
+	// Most volumes attach to only one node, so colocate the pod with a running workload that uses one of these volumes.
+	for _, claim := range near {
+		for _, w := range slices.Concat(workloads{like}, all) {
+			if w.replicas > 0 && w.volumeOf(claim) != "" {
+				pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
+					LabelSelector: &metav1.LabelSelector{MatchLabels: w.labelsOfUser(claim)}, TopologyKey: corev1.LabelHostname,
+				}}}}
+				return
+			}
 		}
 	}
 	if len(e.want.Expected) > 0 && like.Object != nil {
@@ -39,6 +49,36 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 			LabelSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{steps}}, TopologyKey: corev1.LabelHostname,
 		}}}
 	}
+}
+
+// labelsOfUser returns the labels of the workload's pods that mount a PersistentVolumeClaim. Each replica of a StatefulSet has its own
+// claims, and may be on another node.
+func (w workload) labelsOfUser(claim string) map[string]string {
+	for _, t := range w.templates {
+		for i := range int(w.replicas) {
+			if ordinal := strconv.Itoa(i); claim == w.claimOf(t, ordinal) {
+				return labels.Merge(w.template.Labels, labels.Set{appsv1.StatefulSetPodNameLabel: w.GetName() + "-" + ordinal})
+			}
+		}
+	}
+	return w.template.Labels
+}
+
+// placed returns the workloads, with zero replicas for each that has no pod on a node. A step's pod cannot be colocated with such a
+// workload, and does not need to be.
+func (e *external) placed(ctx context.Context, all workloads) (workloads, error) {
+	unready := func(w workload) bool { return w.replicas > 0 && w.ready == 0 }
+	if !slices.ContainsFunc(all, unready) {
+		return all, nil
+	}
+	running, err := e.runningPods(ctx)
+	all = slices.Clone(all)
+	for i, w := range all {
+		if unready(w) && !slices.ContainsFunc(running, func(p corev1.Pod) bool { return w.owns(p) && p.Spec.NodeName != "" }) {
+			all[i].replicas = 0
+		}
+	}
+	return all, err
 }
 
 func claimsOf(pod corev1.PodSpec) (all []string) {

@@ -29,15 +29,37 @@ func TestAStepIsScheduledWithItsVolumes(t *testing.T) {
 	down := mounting("down", 0, "home", "data")
 
 	pod := mounting("step", 0, "data").template.Spec
-	e.place(&pod, down, workloads{down, mounting("other", 1, "home")})
+	e.place(&pod, down, workloads{down, mounting("other", 0, "home")})
 	if got := claimsOf(pod); pod.Affinity != nil || !slices.Equal(got, []string{"data", "home"}) {
 		t.Errorf("a pod that binds a volume has %v and mounts %v, want the home with it", pod.Affinity, got)
 	}
 
-	pod = mounting("step", 0, "home").template.Spec
-	e.place(&pod, down, workloads{down, mounting("other", 1, "home")})
-	if a := pod.Affinity; a == nil || a.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0].LabelSelector.MatchLabels["name"] != "other" {
-		t.Errorf("a pod whose volume is in use has %v", a)
+	for _, claim := range []string{"home", "data"} { // The workload of data has to start on the node that has the home.
+		pod = mounting("step", 0, claim).template.Spec
+		e.place(&pod, down, workloads{down, mounting("other", 1, "home")})
+		if a := pod.Affinity; a == nil || a.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0].LabelSelector.MatchLabels["name"] != "other" {
+			t.Errorf("while the home is in use, the pod for %s has %v", claim, a)
+		}
+	}
+}
+
+func TestAStepIsScheduledWithTheReplicaOfItsVolume(t *testing.T) {
+	set := mounting("db", 3)
+	set.SetName("db")
+	set.templates = parse[[]corev1.PersistentVolumeClaim](t, `[{metadata: {name: data}}]`)
+	pod := mounting("step", 0, "data-db-2").template.Spec
+	stepJob{external: &external{}}.place(&pod, set, workloads{set})
+	selector := pod.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0].LabelSelector
+	if selector.MatchLabels[appsv1.StatefulSetPodNameLabel] != "db-2" {
+		t.Errorf("the pod is scheduled with %v", selector)
+	}
+}
+
+func TestAStepDoesNotWaitForAPodWithoutANode(t *testing.T) {
+	e, all := stackOf(t, "pending")
+	all[0].ready = 0
+	if placed, err := e.placed(t.Context(), all); err != nil || placed[0].replicas != 0 || all[0].replicas != 1 {
+		t.Errorf("got %+v, %v", placed, err)
 	}
 }
 

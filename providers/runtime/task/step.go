@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/duration"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -26,6 +27,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 )
 
@@ -227,7 +229,11 @@ func (e stepJob) startStep(ctx context.Context, all workloads, access storeAcces
 		return err
 	}
 	e.nodePatience = e.schedulingTimeout(config, all)
-	job, err := e.job(all, cmp.Or(e.want.UnitImage, names.UnitImage(config.RuntimeChart.Repository, config.RuntimeChart.Version)))
+	placed, err := e.placed(ctx, all)
+	if err != nil {
+		return err
+	}
+	job, err := e.job(placed, cmp.Or(e.want.UnitImage, names.UnitImage(config.RuntimeChart.Repository, config.RuntimeChart.Version)))
 	if err != nil {
 		return err
 	}
@@ -333,6 +339,9 @@ func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []core
 		if name := podsecurity.HeldUpBy(pod, job.Spec.Template.Spec); name != "" {
 			return "waiting for container " + name + ", which the cluster adds to the pod"
 		}
+		if why := e.volumeProblem(ctx, pod); why != "" {
+			return why
+		}
 		switch v := podstate.Judge(&pod); {
 		case v.State == podstate.Unscheduled:
 			return "the pod cannot be scheduled: " + v.Detail
@@ -346,6 +355,23 @@ func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []core
 		return ""
 	}
 	return events.Items[len(events.Items)-1].Message
+}
+
+// volumeProblem returns why a pending pod does not get its volumes, or "" if that is unknown.
+func (e *external) volumeProblem(ctx context.Context, pod corev1.Pod) string {
+	claims := &corev1.PersistentVolumeClaimList{}
+	if len(claimsOf(pod.Spec)) == 0 || e.now.Sub(pod.CreationTimestamp.Time) < rollout.VolumesQuiet || e.list(ctx, claims) != nil {
+		return ""
+	}
+	why, err := rollout.VolumeProblem(pod, claims.Items, e.now, func(of types.UID) ([]corev1.Event, error) {
+		events := &corev1.EventList{}
+		err := e.deployer.List(ctx, events, client.MatchingFields{"involvedObject.uid": string(of)})
+		return events.Items, err
+	})
+	if err != nil {
+		return ""
+	}
+	return why
 }
 
 // removeSteps deletes the Jobs and order Secrets of all steps, and reports whether their pods have stopped.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // markOverwritten records the stores that a restore is about to change. It precedes the stages that change data, so the record is correct
@@ -62,6 +63,9 @@ func (e *external) clearOverwritten(ctx context.Context) error {
 	all, left := e.seen.Inventory.Stores, e.seen.Inventory.UnfinishedRestore.DeepCopy()
 	if left != nil {
 		left.Stores = slices.DeleteFunc(left.Stores, func(ref v1alpha1.StoreReference) bool {
+			if ref.Kind == datastores.ImageVolumes {
+				return e.replacesImageVolumes(ref)
+			}
 			partial := find(all, ref)
 			return partial == nil || slices.ContainsFunc(all, func(s v1alpha1.FoundStore) bool {
 				return slices.Contains(e.want.Overwrites.Stores, s.StoreReference) && replacesDataOf(s, *partial)
@@ -72,6 +76,16 @@ func (e *external) clearOverwritten(ctx context.Context) error {
 		}
 	}
 	return e.recordUnfinished(ctx, left)
+}
+
+// replacesImageVolumes reports whether the restore has replaced the data in a service's VOLUMEs, or whether the service no longer has any.
+func (e *external) replacesImageVolumes(ref v1alpha1.StoreReference) bool {
+	in := e.seen.Inventory
+	i := slices.IndexFunc(in.ImageVolumes, func(v v1alpha1.ImageVolume) bool { return v.Service == ref.Name })
+	return i < 0 || slices.ContainsFunc(e.want.Overwrites.Stores, func(s v1alpha1.StoreReference) bool {
+		dump := find(in.Stores, s)
+		return s == ref || e.isHome(s) || dump != nil && dump.Host != "" && dump.Workload == in.ImageVolumes[i].Workload
+	})
 }
 
 func (e *external) isHome(ref v1alpha1.StoreReference) bool {

@@ -78,3 +78,22 @@ func TestACompletedRestoreClearsOnlyTheDataThatItReplaced(t *testing.T) {
 		})
 	}
 }
+
+func TestImageVolumesStayRecordedUntilTheyAreReplaced(t *testing.T) {
+	of := func(service string) v1alpha1.StoreReference {
+		return v1alpha1.StoreReference{Component: names.RuntimeContainer, Name: service, Kind: datastores.ImageVolumes}
+	}
+	dump := v1alpha1.StoreReference{Component: names.RuntimeContainer, Name: "queue", Kind: datastores.Redis}
+	e := &external{want: v1alpha1.TaskParameters{Identity: v1alpha1.Identity{Tenant: "acme"}}, seen: &v1alpha1.TaskObservation{Inventory: &v1alpha1.Inventory{
+		ImageVolumes: []v1alpha1.ImageVolume{{Service: "queue", Workload: "Deployment/queue"}},
+		Stores: []v1alpha1.FoundStore{
+			{StoreReference: homeStore, VolumeClaim: names.HomeClaim("acme")}, {StoreReference: dump, Host: "queue", Workload: "Deployment/queue"},
+		},
+	}}}
+	for restored, want := range map[v1alpha1.StoreReference]bool{of("queue"): true, homeStore: true, dump: true, of("wiki"): false, rowsStore: false} {
+		e.want.Overwrites = unfinished("2", "", restored)
+		if got := e.replacesImageVolumes(of("queue")); got != want || !e.replacesImageVolumes(of("removed")) {
+			t.Errorf("after a restore of %s, got %t", restored.Describe(), got)
+		}
+	}
+}

@@ -19,6 +19,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -155,6 +156,9 @@ func (w *world) restart() {
 type inNamespace struct{ client.Client }
 
 func (c inNamespace) List(ctx context.Context, l client.ObjectList, opts ...client.ListOption) error {
+	if kind := l.GetObjectKind().GroupVersionKind(); kind.Kind == "HTTPRouteList" { // The cluster has no Gateway API.
+		return &apimeta.NoKindMatchError{GroupKind: kind.GroupKind()}
+	}
 	return c.Client.List(ctx, l, append(opts, client.InNamespace(namespace))...)
 }
 

@@ -6,20 +6,16 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
+	"github.com/steading-dev/steading/providers/runtime/upgradebackup"
 )
-
-// keepFor is how long the backup taken before an update is retained.
-const keepFor steading.Period = "7d"
 
 // readBackups reads into f the backup state that the current step of the update attempt depends on.
 func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (err error) {
@@ -27,7 +23,7 @@ func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *dec
 	switch {
 	case a == nil, p.OnMachine:
 	case a.Step == v1alpha1.StepWaiting:
-		f.Backups, err = e.backupsSetUp(ctx)
+		f.Backups, err = upgradebackup.IsSetUp(ctx, e.uncached)
 	case a.Step == v1alpha1.StepExporting:
 		f.Transfer, err = e.export(ctx, p.Claim, a)
 	case a.Step == v1alpha1.StepRestoring:
@@ -36,29 +32,17 @@ func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *dec
 	return err
 }
 
-func (e *external) backupsSetUp(ctx context.Context) (bool, error) {
-	err := e.uncached.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, &backupv1.ClusterProviderConfig{})
-	if kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-		return false, nil
-	}
-	return true, errors.Wrap(err, "cannot determine whether backups are set up")
-}
-
 func (e *external) export(ctx context.Context, claim v1alpha1.ClaimReference, a *v1alpha1.UpdateAttempt) (decide.Transfer, error) {
-	x := &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: claim.Namespace, Name: a.Export}}
-	err := e.uncached.Get(ctx, client.ObjectKeyFromObject(x), x)
-	if kerrors.IsNotFound(err) {
-		x.Spec = backupv1.TenantExportSpec{Environments: []string{claim.Name}, Trigger: backupv1.TriggerRequest, KeepFor: keepFor}
-		if a.StartBy != nil {
-			x.Annotations = map[string]string{backupv1.AnnotationStartBy: a.StartBy.UTC().Format(time.RFC3339)}
-		}
-		e.missing = x
-		return decide.Transfer{}, nil
+	progress, exists, err := upgradebackup.Progress(ctx, e.uncached, claim, a.Export)
+	if exists || err != nil {
+		return transferOf(progress), err
 	}
-	if err != nil || len(x.Status.Environments) == 0 {
-		return decide.Transfer{}, errors.Wrapf(err, "cannot read TenantExport %s", a.Export)
+	x := upgradebackup.Export(claim, a.Export)
+	if a.StartBy != nil {
+		x.Annotations = map[string]string{backupv1.AnnotationStartBy: a.StartBy.UTC().Format(time.RFC3339)}
 	}
-	return transferOf(x.Status.Environments[0].Progress), nil
+	e.missing = x
+	return decide.Transfer{}, nil
 }
 
 func (e *external) restore(ctx context.Context, claim v1alpha1.ClaimReference, a *v1alpha1.UpdateAttempt) (decide.Transfer, error) {

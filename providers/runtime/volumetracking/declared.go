@@ -15,13 +15,15 @@ type Declared struct {
 	Claims []string
 	// Hooks lists the names of the PersistentVolumeClaims that the revision's hooks create.
 	Hooks []string
+	// Mounted lists the names of the PersistentVolumeClaims that the revision's pods mount, whether or not the revision creates them.
+	Mounted []string
 	// Sets holds the revision's StatefulSets, which create their own PersistentVolumeClaims.
 	Sets []appsv1.StatefulSet
 }
 
 // Wants reports whether the revision stores data in the named PersistentVolumeClaim.
 func (d Declared) Wants(claim string) bool {
-	return slices.Contains(d.Claims, claim) || slices.Contains(d.Hooks, claim) ||
+	return slices.Contains(d.Claims, claim) || slices.Contains(d.Hooks, claim) || slices.Contains(d.Mounted, claim) ||
 		slices.ContainsFunc(d.Sets, func(set appsv1.StatefulSet) bool { return keepsDataIn(set, claim) })
 }
 

@@ -2,6 +2,7 @@ package volumetracking
 
 import (
 	"fmt"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -9,6 +10,16 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
+
+// LastChange returns when the status of a PersistentVolumeClaim last changed. Kubernetes does not record the end of an expansion otherwise.
+func LastChange(c *corev1.PersistentVolumeClaim) (last time.Time) {
+	for _, write := range c.ManagedFields {
+		if write.Subresource == "status" && write.Time != nil && write.Time.After(last) {
+			last = write.Time.Time
+		}
+	}
+	return last
+}
 
 // notGrown returns the reason why a volume is smaller than its PersistentVolumeClaim requests, or nil. The two can differ because the
 // request changes immediately, but the capacity changes only after the storage has been resized.

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -30,6 +31,8 @@ type Observed struct {
 	// AcceptLoss is the ID of a loss that the user has accepted. If it equals the record's Loss, the volumes that are not intact are
 	// dropped from the record.
 	AcceptLoss string
+	// Faults holds the measured volumes by UID. A nil entry is a healthy volume. A volume without an entry keeps its recorded fault.
+	Faults map[types.UID]*v1alpha1.VolumeFault
 }
 
 // Evaluate returns the updated record, without modifying the previous record. A nil record has no volumes.
@@ -57,7 +60,8 @@ func Evaluate(before *v1alpha1.VolumeRecord, o Observed) *v1alpha1.VolumeRecord 
 // follow sets the Fate of each recorded volume, and omits those that were restored or deliberately removed.
 func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.RecordedVolume) {
 	for _, v := range recorded {
-		v.Fate, v.NotGrown = "", nil
+		fault := v.Fault
+		v.Fate, v.NotGrown, v.Fault = "", nil, nil
 		switch c := named(o.Claims, v.Name); {
 		case c == nil:
 			v.Fate = v1alpha1.VolumeGone
@@ -65,6 +69,7 @@ func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.Reco
 			v.Fate = v1alpha1.VolumeDeleting
 		case c.UID == v.UID:
 			v.NotGrown = notGrown(c)
+			v.Fault = faultOf(c, fault, o.Faults)
 		case c.Annotations[names.AnnotationReplaces] == string(v.UID) && c.DeletionTimestamp == nil:
 			continue
 		default:
@@ -75,6 +80,17 @@ func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.Reco
 		}
 	}
 	return all
+}
+
+// faultOf returns the current fault of an intact volume. A fault ends when the volume grows, without waiting for the next measurement.
+func faultOf(c *corev1.PersistentVolumeClaim, fault *v1alpha1.VolumeFault, measured map[types.UID]*v1alpha1.VolumeFault) *v1alpha1.VolumeFault {
+	if now, known := measured[c.UID]; known {
+		fault = now
+	}
+	if fault == nil || c.Status.Capacity.Storage().Cmp(fault.Capacity) > 0 {
+		return nil
+	}
+	return fault.DeepCopy()
 }
 
 // lossOf returns an ID for the set of volumes that are not intact. The ID does not change when the Fate of those volumes changes, and is

@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// giteaVersion is the version of Gitea whose API this file implements.
+// giteaVersion is the default version. From 1.27, Gitea still lists a job that calls a reusable workflow, but gives it to no runner
+// (models/actions/task.go). This server treats every job without labels in that way.
 const giteaVersion = "1.25.5"
 
 // NewGitea returns an empty server that has Gitea's REST API instead of Forgejo's. It assigns jobs by Forgejo's rules, and the faults that

@@ -1,4 +1,4 @@
-// Package receivers provides a webhook and a mail server that record the notifications that they receive.
+// Package receivers provides a webhook, a mail server and chat services that record the notifications that they receive.
 package receivers
 
 import (

@@ -8,9 +8,9 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/disposable"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
@@ -25,7 +25,7 @@ func Schedule(claim *steading.Environment, now time.Time) *steading.ScheduleStat
 	request := &runtimev1.ScheduleRequest{}
 	request.ExpireAfter = claim.Spec.ExpireAfter
 	t := admission.Timetable{Request: runtimev1.Request{Schedule: request}, Before: claim.Status.Schedule, Created: claim.CreationTimestamp.Time, Now: now}
-	t.Disposable = claim.Annotations[names.AnnotationPullRequest] != "" || claim.Labels[names.LabelAgent] != ""
+	t.Disposable = disposable.ByMetadata(claim, t.Request.Builder)
 	status, _ := t.Decide()
 	return status
 }

@@ -133,6 +133,8 @@ func (d *Destination) DumpAfter(ctx context.Context, run Runner, o mover.Order, 
 	v := report.Volume
 	a.Size, a.DataSize, a.SHA256, a.Amended, a.WholeDataSize = report.Size, report.DataSize, report.SHA256, v.Amended, v.WholeDataSize
 	a.PatchedSHA256 = v.PatchedSHA256
+	a.DiskBytes = v.Needs.Bytes
+	a.Inodes = v.Needs.Inodes
 	if v.Difference {
 		a.Base = new(last.FullCopy(last.Artifacts[0]))
 	}

@@ -53,9 +53,6 @@ const (
 	DeviceLink         Credential = "a link from \"Add device\""
 	UnmarkedConnection Credential = "an open connection without a session ID"
 	UnmarkedToken      Credential = "a URL token without a session ID" //nolint:gosec,nolintlint // A label.
-	OldSession         Credential = "a terminal session from v0.5.0"
-	OldWebCookie       Credential = "the cookie of the web UI from v0.5.0"
-	OldURLToken        Credential = "a URL token from v0.5.0" //nolint:gosec,nolintlint // A label.
 )
 
 // An Exception explains why a credential keeps working.
@@ -66,8 +63,8 @@ const (
 	noRole Exception = "The user is still signed in, but has no role in the tenant. `SignedIn` admits every user who is signed in."
 	// unmarked is the exception for credentials without a session ID. It is also the limit of what a sign-out can enforce, because the
 	// client chooses whether it sends its session ID.
-	unmarked Exception = "The credential depends only on the Account. The same applies to everything that v0.5.0 or its plugin created, " +
-		"and to a client that deliberately omits its session ID. If a session was stolen, use `--sign-out` without `--session`."
+	unmarked Exception = "The credential depends only on the Account. The same applies to a client that deliberately omits its session ID. " +
+		"If a session was stolen, use `--sign-out` without `--session`."
 )
 
 // A Row lists the losses that a credential survives. The credential stops working after any other loss.
@@ -95,9 +92,6 @@ func Rows() []Row {
 		{DeviceLink, map[Loss]Exception{Removal: noRole}},
 		{UnmarkedConnection, map[Loss]Exception{Logout: unmarked, SessionExpiry: unmarked}},
 		{UnmarkedToken, map[Loss]Exception{Logout: unmarked, SessionExpiry: unmarked}},
-		{Credential: OldSession},
-		{OldWebCookie, map[Loss]Exception{Removal: noRole}},
-		{OldURLToken, map[Loss]Exception{Logout: unmarked, SessionExpiry: unmarked}},
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -29,6 +30,10 @@ type Login struct {
 	URL string
 	// Operator is the user who creates invitations.
 	Operator harness.PluginUser
+
+	// stop ends the running service, and returns its error.
+	stop func() error
+	cuts atomic.Int64
 }
 
 // New returns a login service that is not started yet. The test must put its URL into the platform's settings.
@@ -53,13 +58,35 @@ func New(t *testing.T) *Login {
 // Start runs the login service until the test ends, and then deletes all Accounts.
 func (l *Login) Start(t *testing.T) {
 	t.Helper()
+	t.Cleanup(func() {
+		check(t, errors.Join(l.stop(), suite.Admin.DeleteAllOf(context.WithoutCancel(t.Context()), &runtimev1.Account{})))
+	})
+	l.run(t)
+}
+
+// Restart stops the login service, calls meanwhile, and starts the service again on the same port. t must be the test that called Start.
+func (l *Login) Restart(t *testing.T, meanwhile func()) {
+	t.Helper()
+	check(t, l.stop())
+	meanwhile()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", l.Listener.Addr().String())
+	check(t, err)
+	l.Listener = listener
+	l.run(t)
+}
+
+func (l *Login) run(t *testing.T) {
+	t.Helper()
+	l.Listener = cuttableListener{l.Listener, &l.cuts}
 	var ready atomic.Bool
 	l.Ready = func() { ready.Store(true) }
 	l.Log = slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 	ended := make(chan error, 1)
-	go func() { ended <- l.Run(t.Context()) }()
-	t.Cleanup(func() {
-		check(t, errors.Join(<-ended, suite.Admin.DeleteAllOf(context.WithoutCancel(t.Context()), &runtimev1.Account{})))
+	ctx, cancel := context.WithCancel(t.Context())
+	go func() { ended <- l.Run(ctx) }()
+	l.stop = sync.OnceValue(func() error {
+		cancel()
+		return <-ended
 	})
 	harness.Eventually(t, "the login is ready", func(context.Context) error {
 		if !ready.Load() {

@@ -18,6 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	providerhelm "github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/signingkey"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -71,8 +73,12 @@ func loseRace(t *testing.T, namespace, release string, id runtimev1.Identity) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	key, err := signingkey.ForRecords(t.Context(), suite.Admin, suite.Admin)
+	if err != nil {
+		t.Fatal(err)
+	}
 	now := helmtime.Now()
-	err = storage.Init(driver.NewSecrets(cs.CoreV1().Secrets(namespace))).Create(&helm.Release{
+	err = storage.Init(driver.NewSecrets(providerhelm.RecordKey(key).Secrets(cs.CoreV1(), namespace))).Create(&helm.Release{
 		Name: release, Namespace: namespace, Version: 1,
 		Info:     &helm.Info{Status: helm.StatusFailed, FirstDeployed: now, LastDeployed: now, Description: `configmaps "shared" already exists`},
 		Chart:    &helmchart.Chart{Metadata: &helmchart.Metadata{APIVersion: helmchart.APIVersionV2, Name: "sharing", Version: "1.0.0"}},

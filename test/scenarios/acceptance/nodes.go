@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
@@ -79,6 +80,7 @@ func startBesideAFullNode(t *testing.T, tenant string) (*steading.Environment, *
 	})
 	suite.NewTenant(t, tenant, steading.TenantSpec{Classes: &steading.TenantClasses{Allowed: []string{zonal}}})
 	e := inClass(tenant, "shop", zonal)
+	e.Annotations = map[string]string{names.AnnotationSkipFinalExport: "true"} // A change of the image would wait for a backup, which simulated pods never finish.
 	for i := range 2 {
 		e.Spec.Services = append(e.Spec.Services, steading.Service{Name: "db" + strconv.Itoa(i), Image: "postgres:17"})
 	}

@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,7 +52,7 @@ spec:
 func testKeptVolumesAreFoundAndPurged(t *testing.T) {
 	w := newWorld(t, "keptdata")
 	suite.NewTenant(t, "keptdata", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "keptdata"}}})
-	e, components := harness.Environment("keptdata", "dev"), []steading.Component{{Name: "vault", Chart: "archive", Version: "1.0.0", KeepVolumes: true}}
+	e, components := harness.Environment("keptdata", "dev"), []steading.Component{{Name: "vault", Chart: "archive", Version: "1.0.0"}}
 	e.Spec.Components = components
 	suite.Create(t, e)
 	installed := func(e *steading.Environment) bool {
@@ -89,6 +90,7 @@ func testKeptVolumesAreFoundAndPurged(t *testing.T) {
 // ask sets the Tenant's spec.backup, and waits until the retention period for deleted data has been propagated to the environment dev.
 func (w world) ask(t *testing.T, b steading.TenantBackup) {
 	t.Helper()
+	b.Schedule = steading.NoBackupSchedule
 	harness.Change(t, suite, harness.Tenant(w.tenant, steading.TenantSpec{}), func(x *steading.Tenant) { x.Spec.Backup = &b })
 	p := &runtimev1.Placement{ObjectMeta: inSystem(names.Environment(w.tenant, "dev"))}
 	until(t, p, func() bool { return p.Status.AtProvider.Tenant.KeepDeleted == b.KeepDeleted })
@@ -113,11 +115,15 @@ func testDeletionWaitsForItsExport(t *testing.T) {
 	}
 }
 
-// testDeletionIsUndone deletes a claim, as a GitOps prune would, and recovers its data. It then abandons a final backup that fails.
+// testDeletionIsUndone deletes a claim with its Secret, as a GitOps prune would, in a tenant without backup settings. It applies the claim
+// again, and recovers the data. It then abandons a final backup that fails.
 func testDeletionIsUndone(t *testing.T) {
 	w := newWorld(t, "undone")
-	e := w.newEnvironment(t, func(e *steading.Environment) { e.Annotations = map[string]string{names.AnnotationProtected: "true"} })
-	w.ask(t, steading.TenantBackup{KeepDeleted: "30d"})
+	applied := func(e *steading.Environment) {
+		e.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: "{}"}
+	}
+	e := w.newEnvironment(t, applied, func(e *steading.Environment) { e.Annotations[names.AnnotationProtected] = "true" })
+	harness.Change(t, suite, harness.Tenant(w.tenant, steading.TenantSpec{}), func(x *steading.Tenant) { x.Spec.Backup = nil })
 	for _, guarded := range []client.Object{e, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.Namespace}}} {
 		if err := suite.Admin.Delete(t.Context(), guarded, client.DryRunAll); !kerrors.IsForbidden(err) {
 			t.Errorf("deleting %s gives %v", guarded.GetName(), err)
@@ -126,12 +132,25 @@ func testDeletionIsUndone(t *testing.T) {
 	harness.Change(t, suite, e, func(e *steading.Environment) { delete(e.Annotations, names.AnnotationProtected) })
 	prepared := func(e *steading.Environment) bool { return e.Status.KeepDeleted == "30d" }
 	suite.WaitFor(t, e, "prepared for its last backup", prepared)
-	remove(t, e)
+	secret, _ := values(w.tenant)
+	retained := &corev1.Secret{ObjectMeta: inSystem(names.ReferenceCopy(w.tenant, e.Name, "Secret", secret.Name))}
+	harness.Eventually(t, "the Secret has a copy", func(ctx context.Context) error { return suite.Reload(ctx, retained) })
+	remove(t, secret, e)
+	suite.WantGone(t, retained)
 
+	again := claim(w.tenant, e.Name, nil)
+	applied(again)
+	suite.Create(t, again)
+	suite.WaitFor(t, again, "waiting for a decision on its last backup", func(e *steading.Environment) bool {
+		return e.Status.GetCondition(steading.ConditionAdmitted).Reason == steading.ReasonLastBackupExists
+	})
 	me := NewOwner(t, suite, w.tenant)
-	me.Want("clone dev dev", 0, "Copying backup dev-final-")
-	again := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: e.Name}}
+	harness.Change(t, suite, again, func(e *steading.Environment) { e.Spec.From = &steading.BackupSource{} })
+	w.Await(t, again, backupv1.Complete, "in backup dev-final-")
 	w.wantData(t, suite.WaitFor(t, again, "prepared for its last backup", prepared), "one")
+	if restored := harness.Get(t, suite, secret); !strings.Contains(string(restored.Data["values.yaml"]), password) {
+		t.Error("the restored Secret does not have the password")
+	}
 
 	w.ask(t, steading.TenantBackup{KeepDeleted: "30d", Recipients: []string{"age1nonsense"}})
 	me.Want("delete dev --wait=false", 0, "gets a final backup, which is kept for 30d")

@@ -4,9 +4,15 @@ import (
 	"crypto/rand"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -27,9 +33,13 @@ func testOnlyChangesAreStored(t *testing.T) {
 		w.AwaitResumed(t, e)
 		return x.Status.Environments[0]
 	}
+	before := podsOf(t, e)
 	first := export("first")
-	if _, err := os.Stat(filepath.Join(suite.Store.Objects, first.Bundle, "volumes/db_data-0_base.tar.gz.age")); err != nil || first.DataAt == nil || first.Restarted == "" {
-		t.Errorf("want a copy ahead, a moment, and why KWOK's runtime was not frozen: %v, %+v", err, first)
+	if now := podsOf(t, e); !slices.Equal(now, before) || !first.Consistent() {
+		t.Errorf("the pods were %v, and are %v; the backup omits %+v", before, now, first.NotIncluded)
+	}
+	if _, err := os.Stat(filepath.Join(suite.Store.Objects, first.Bundle, "volumes/db_data-0_base.tar.gz.age")); err != nil || first.DataAt == nil || first.Restarted != "" {
+		t.Errorf("want a copy ahead, a point in time, and no restart: %v, %+v", err, first)
 	}
 	w.write(t, e, "two")
 	content[large/2]++
@@ -49,4 +59,18 @@ func testOnlyChangesAreStored(t *testing.T) {
 			t.Errorf("the file of the base has %d other bytes: %v", len(have), err)
 		}
 	}
+}
+
+// podsOf returns the UIDs of an environment's pods, except those of backup steps.
+func podsOf(t *testing.T, e *steading.Environment) (all []types.UID) {
+	t.Helper()
+	l := &corev1.PodList{}
+	must(t, suite.Admin.List(t.Context(), l, client.InNamespace(e.Status.Namespace)))
+	for _, pod := range l.Items {
+		if pod.Labels[names.LabelStep] == "" {
+			all = append(all, pod.UID)
+		}
+	}
+	slices.Sort(all)
+	return all
 }

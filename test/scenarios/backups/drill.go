@@ -31,13 +31,13 @@ func testDrill(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned)
 	identity, err := age.GenerateX25519Identity()
 	must(t, err)
-	dir, program := t.TempDir(), harness.Compile(t, "../../../providers/backup/cmd/steading-backup")
+	dir, program := t.TempDir(), harness.Compile(t, "../../../kubectl/cmd/kubectl-steading")
 	must(t, os.WriteFile(dir+"/kit.key", []byte(identity.String()), 0o600))
 	run := func(args string) {
-		cmd := exec.Command(program, append(strings.Fields(args), "--kubeconfig", suite.Plane.Kubeconfig())...)
+		cmd := exec.Command(program, append(strings.Fields("bundles "+args), "--kubeconfig", suite.Plane.Kubeconfig())...)
 		cmd.Dir = dir
 		out, err := cmd.CombinedOutput()
-		t.Logf("steading-backup %s\n%s", args, out)
+		t.Logf("kubectl steading bundles %s\n%s", args, out)
 		must(t, err)
 	}
 	run("list")

@@ -11,12 +11,14 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 
 	"filippo.io/age"
 	"filippo.io/age/armor"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -73,7 +75,11 @@ func testOwnerRestoresAComponentAndUndoesIt(t *testing.T) {
 	wantFile(t, files[0]+".restored", private+"one0")
 	w.wantData(t, e, "two")
 
+	before := podsOf(t, e)
 	said := me.Want("restore dev --component db --from first", 0, "Restoring from backup first")
+	if now := podsOf(t, e); !slices.ContainsFunc(now, func(pod types.UID) bool { return slices.Contains(before, pod) }) {
+		t.Errorf("the restore of the database has replaced the runtime too: the pods were %v, and are %v", before, now)
+	}
 	if paused := harness.Get(t, suite, e).Status.GetCondition(steading.ConditionPaused); paused.Status == corev1.ConditionTrue {
 		t.Errorf("the command has ended, and the environment is %s", paused.Message)
 	}

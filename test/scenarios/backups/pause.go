@@ -55,15 +55,15 @@ func testLongPauseEnds(t *testing.T) {
 
 func testPausesEnd(t *testing.T) {
 	w := newWorldAlone(t, "pause")
-	e := w.newEnvironment(t)
+	e := w.newEnvironment(t, func(e *steading.Environment) { e.Spec.Components[0].Stores[0].Down = true }) // The pause then stops the database.
 	remove(t, w.stall(t, "deleted", e))
 	w.wantData(t, e, "one")
 
 	// An operator ends the pause while provider-runtime is down. The export must discard the data copied so far, and try again.
 	export := w.stall(t, "disturbed", e)
 	must(t, suite.Plane.Supervisor.Stop(platform.Provider))
-	harness.Change(t, suite, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "pause-devops"}},
-		func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(1)) })
+	harness.Change(t, suite, &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "pause-db"}},
+		func(s *appsv1.StatefulSet) { s.Spec.Replicas = new(int32(1)) })
 	must(t, suite.Plane.Supervisor.Resume(t.Context(), platform.Provider))
 	until(t, export, func() bool { return export.Status.Environments[0].Attempts == 2 })
 	w.awaitStep(t, e.Status.Namespace)

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
 // players runs one tenant's backup steps on all clusters.
@@ -34,7 +35,7 @@ func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 			return errors.New("stalled")
 		}
 		if s.Order.Only == nil && (s.Order.Passes == nil || !s.Order.Passes.Ahead) {
-			wantHeld(t, s.Beside, s.Order.Host, s.VolumeClaim)
+			p.wantHeld(t, s)
 		}
 		watcher, _ := p.watched.Load(s.Pod.Namespace)
 		if sightings, ok := watcher.(chan sighting); ok {
@@ -61,15 +62,22 @@ func watchSteps(t *testing.T, cfg *rest.Config, tenant string) client.Reader {
 	return pods
 }
 
-// wantHeld expects the runtime to be stopped during a backup step. The database must be running for its dump, and stopped for a copy of its
-// files.
-func wantHeld(t *testing.T, beside []corev1.Pod, host, claim string) {
+// wantHeld expects that exactly the workloads in the hold's scope are stopped during a step. The database must be running for its dump.
+func (p *players) wantHeld(t *testing.T, s Step) {
+	task := &runtimev1.Task{ObjectMeta: inSystem(s.Pod.Namespace)}
+	err := suite.Admin.Get(t.Context(), client.ObjectKeyFromObject(task), task)
+	hold := task.Spec.ForProvider.Hold
+	if err != nil || hold == nil && task.Spec.ForProvider.Step == nil { // The step's attempt has just ended.
+		return
+	}
 	runs := func(component string) bool {
-		return slices.ContainsFunc(beside, func(p corev1.Pod) bool {
+		return slices.ContainsFunc(s.Beside, func(p corev1.Pod) bool {
 			return p.Labels[names.LabelStep] == "" && p.Labels[names.LabelComponent] == component
 		})
 	}
-	if runs("") || strings.HasSuffix(claim, "-db-0") && runs("db") != (host != "") {
-		t.Errorf("%s is copied by host %q; the runtime runs: %t, the database runs: %t", claim, host, runs(""), runs("db"))
+	stops := func(workload string) bool { return hold == nil || hold.MayStop(workload) }
+	runtime, db := !stops("Deployment/"+names.Release(p.tenant)), s.Order.Host != "" || !stops("StatefulSet/"+p.tenant+"-db")
+	if runs("") != runtime || strings.HasSuffix(s.VolumeClaim, "-db-0") && runs("db") != db {
+		t.Errorf("%s is copied by host %q under %+v; the runtime runs: %t, the database runs: %t", s.VolumeClaim, s.Order.Host, hold, runs(""), runs("db"))
 	}
 }

@@ -205,7 +205,8 @@ func testMistakesAreExplained(t *testing.T) {
 	})
 	harness.Change(t, suite, other, func(e *steading.Environment) { e.Spec.Components = nil })
 	until(t, other, func() bool {
-		return other.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonPartiallyRestored
+		restored := other.Status.GetCondition(steading.ConditionRestored)
+		return restored.Reason == steading.ReasonRestored && strings.Contains(restored.Message, "is not restored")
 	})
 	w.wantData(t, other, "one")
 }

@@ -28,10 +28,7 @@ func testScheduleAndRetention(t *testing.T) {
 	must(t, err)
 	tenant := harness.Tenant(w.tenant, steading.TenantSpec{})
 	set := func(edit func(*steading.TenantBackup)) {
-		harness.Change(t, suite, tenant, func(x *steading.Tenant) {
-			x.Spec.Backup = cmp.Or(x.Spec.Backup, &steading.TenantBackup{})
-			edit(x.Spec.Backup)
-		})
+		harness.Change(t, suite, tenant, func(x *steading.Tenant) { edit(x.Spec.Backup) })
 	}
 	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Schedule: "* * * * *"} })
 	set(func(b *steading.TenantBackup) {
@@ -62,8 +59,9 @@ func testScheduleAndRetention(t *testing.T) {
 	suite.WantMetricsDocumented(t, platform.BackupProvider)
 
 	remove(t, e)
-	harness.Change(t, suite, tenant, func(x *steading.Tenant) { x.Spec.Backup = nil })
-	suite.WantGone(t, &backupv1.BackupSchedule{ObjectMeta: inSystem(w.tenant)})
+	until(t, tenant, func() bool {
+		return tenant.Status.GetCondition(steading.ConditionBackedUp).Reason == steading.ReasonNoSchedule
+	})
 	harness.Get(t, suite, byHand)
 	again := claim(w.tenant, "dev", &steading.BackupSource{})
 	w.Run(t, again, backupv1.Complete, "in backup dev-20")
@@ -72,11 +70,11 @@ func testScheduleAndRetention(t *testing.T) {
 
 func wantIgnoredScheduleReported(t *testing.T, e *steading.Environment) {
 	t.Helper()
-	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Schedule: "@daily"} })
+	harness.Change(t, suite, e, func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Schedule: "@hourly"} })
 	harness.Eventually(t, "a warning on the claim", func(ctx context.Context) error {
 		l := &corev1.EventList{}
 		err := suite.Admin.List(ctx, l, client.InNamespace(e.Namespace), client.MatchingFields{"reason": string(steading.ReasonScheduleRefused)})
-		if len(l.Items) == 0 || !strings.Contains(l.Items[0].Message, "set spec.backup of the Tenant") {
+		if len(l.Items) == 0 || !strings.Contains(l.Items[0].Message, "minInterval is 12h") {
 			return cmp.Or(err, errors.New("there is none"))
 		}
 		return nil

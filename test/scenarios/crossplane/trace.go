@@ -43,6 +43,8 @@ func (n traced) lines(indent string) []string {
 	if n.Error != nil {
 		ready = fmt.Sprint(n.Error)
 	}
+	// A tenant has a BackupSchedule only once another test has added backup storage to the platform.
+	n.Children = slices.DeleteFunc(n.Children, func(c traced) bool { return c.Object.Kind == "BackupSchedule" })
 	slices.SortFunc(n.Children, func(a, b traced) int { return strings.Compare(a.Object.Kind, b.Object.Kind) })
 	all := []string{indent + n.Object.Kind + " " + ready}
 	for _, c := range n.Children {

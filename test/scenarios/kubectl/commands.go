@@ -41,8 +41,8 @@ func testOwnersAndOperatorsRunEnvironmentsOnBothClusters(t *testing.T) {
 		}
 	})
 	for _, user := range []harness.PluginUser{owner, op} {
-		user.Want(t, "status lives", 0, "Tenant lives ✓ Ready", "2 of 10 8 free", "lives/edge ✓ Running 1/5", "lives/a")
-		user.Want(t, "status context edge -n tenant-lives", 0, "1 of 5 4 free", "lives/a")
+		user.Want(t, "status lives", 0, "Tenant lives ✓ Ready", "2 of 10 8 unreserved", "lives/edge ✓ Running 1/5", "lives/a")
+		user.Want(t, "status context edge -n tenant-lives", 0, "1 of 5 4 unreserved", "lives/a")
 		user.Want(t, "__complete stop lives/", 0, "lives/a lives/b")
 		user.Want(t, "__complete status -n tenant-l", 0, "tenant-lives")
 	}

@@ -69,7 +69,10 @@ func (s *team) restore(t *testing.T, volumes backups.Volumes) {
 	s.DeleteEnvironment(t, s.address, "stark/renamed")
 	s.See(t, "#restore", "Restore from a backup")
 	s.look(t, "deleted")
-	s.OpenForm(t, s.address+"environments/stark/renamed", "#restore")
+	s.open(t, "environments?q=renamed")
+	s.See(t, "#deleted tbody tr", "kept until")
+	s.look(t, "deleted-list")
+	s.OpenForm(t, s.address+"environments?q=renamed", "#deleted a")
 	s.See(t, "#form label:has(:checked)", "renamed-final-")
 	s.WantAccessible(t)
 	s.SubmitForm(t, "")
@@ -77,7 +80,7 @@ func (s *team) restore(t *testing.T, volumes backups.Volumes) {
 	volumes.Want(t, suite.WaitFor(t, harness.Environment("stark", "renamed"), "ready", harness.Ready), "second")
 
 	// Without a last backup, the cleanup after this test needs no bucket.
-	harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Backup = nil })
+	harness.Change(t, suite, s.tenant, func(x *steading.Tenant) { x.Spec.Backup = harness.NoBackups() })
 	for _, name := range []string{"renamed", "shop"} {
 		suite.WaitFor(t, harness.Environment("stark", name), "without a last backup", func(e *steading.Environment) bool { return e.Status.KeepDeleted == "" })
 	}

@@ -57,6 +57,7 @@ func newTeam(t *testing.T) *team {
 			Zone: "apps.example.com", Ingress: steading.ContextIngress{Addresses: []string{"203.0.113.7"}, ClassName: "none", WildcardRecord: true},
 		}}
 	})
+	suite.WantGone(t, harness.Tenant("stark", steading.TenantSpec{})) // The previous scenario does not wait for its deletion.
 	s.tenant = suite.NewTenant(t, "stark", steading.TenantSpec{DisplayName: "Stark Ltd."})
 	s.shop.Spec.Person, s.shop.Spec.StopAfterIdle = mia, "1h"
 	s.shop.Spec.Services = []steading.Service{{Name: "web", Image: suite.Registry.Host() + "/nginx:1", Ports: []int32{80}}}

@@ -77,7 +77,7 @@ func (v visit) keyboard(t *testing.T) {
 	v.See(t, ":focus", "globex/web")
 	v.Type(t, "j\r")
 	v.See(t, "[data-stream=live] #cause", "cannot read the settings")
-	v.See(t, "#cause code", "kubectl steading logs")
+	v.See(t, "#action", "Log of runtime")
 	v.See(t, ".node.good", "Boundary")
 	v.See(t, ".node.path", "Release")
 	v.See(t, ".node.culprit", "CrashLoopBackOff")

@@ -18,4 +18,6 @@ var Exclusive = harness.Stories{
 var LongExclusive = harness.Stories{
 	testTheWebUISurvivesAnAPIServerOutage,
 	testAMemberCreatesAndDeletesInTheWebUI,
+	testAMemberFreesQuotaForABlockedStart,
+	testAnOpenPageRecoversFromInterruptions,
 }

@@ -21,7 +21,10 @@ metadata: {name: harmless}
 func pushChart(t *testing.T, name, template string, crds ...*chart.File) runtimev1.ChartSource {
 	t.Helper()
 	return pushAt(t, "hostile/"+name, &chart.Chart{
-		Metadata: &chart.Metadata{APIVersion: chart.APIVersionV2, Name: name, Version: "1.0.0"},
+		Metadata: &chart.Metadata{
+			APIVersion: chart.APIVersionV2, Name: name, Version: "1.0.0",
+			Annotations: map[string]string{runtimev1.AnnotationSupports: string(runtimev1.FeatureSingleCopy)},
+		},
 		Templates: []*chart.File{
 			{Name: "templates/harmless.yaml", Data: []byte(harmless)},
 			{Name: "templates/other.yaml", Data: []byte(template)},

@@ -38,7 +38,7 @@ func (c *crew) askPage(t *testing.T, p *person, path, action string) (string, er
 	body, err := io.ReadAll(answer.Body)
 	_, text, _ := strings.Cut(html.UnescapeString(string(body)), "<main")
 	switch {
-	case answer.StatusCode == http.StatusForbidden && text != "", strings.Contains(text, "You have no role here"):
+	case answer.StatusCode == http.StatusForbidden && text != "", strings.Contains(text, "You have no role here"), strings.Contains(text, "Your access is being set up"):
 		return "", errDenied
 	case answer.StatusCode >= http.StatusBadRequest && !nothingInside.MatchString(text):
 		return "", failureOf(answer.Status + " " + text)

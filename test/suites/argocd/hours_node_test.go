@@ -67,7 +67,10 @@ func (p *previews) staysHealthy(t *testing.T) {
 
 func (p *previews) setPolicy(t *testing.T, policy steading.EnvironmentPolicy) {
 	t.Helper()
-	harness.Change(t, p.suite, p.tenant, func(x *steading.Tenant) { x.Spec.Environments = &policy })
+	harness.Change(t, p.suite, p.tenant, func(x *steading.Tenant) {
+		policy.Expose = x.Spec.Environments.Expose
+		x.Spec.Environments = &policy
+	})
 }
 
 func (p *previews) keepAwake(t *testing.T, d time.Duration) {

@@ -31,7 +31,7 @@ const (
 	argo    = "argocd"
 	account = "argocd-application-controller"
 	// firstRelease is the version that the example specifies.
-	firstRelease = "v0.10.0"
+	firstRelease = "v0.11.0"
 	// repository is the registry path that contains all artifacts.
 	repository = "steading-dev"
 )

@@ -35,7 +35,7 @@ func (c *cluster) wantPackageExamplesToRun(t *testing.T) {
 		}
 		c.run(t, "kubectl apply -f example.yaml; kubectl wait -f example.yaml --for=condition=Ready --timeout=5m")
 	}
-	c.run(t, "kubectl get tenant/example -n steading-system -o jsonpath='{.spec.backup.keepObsolete}'", "30d")
+	c.run(t, "kubectl wait environment/blog -n tenant-example --for=jsonpath='{.status.keepDeleted}'=30d --timeout=2m")
 	c.run(t, "kubectl steading exec example/blog -- wget -qO- http://127.0.0.1:80", "hello")
 }
 

@@ -36,7 +36,7 @@ services:
       additional_contexts: {assets: ./assets}
     command: [sleep, "9999"]
     stop_grace_period: 1s
-    volumes: ["./web/src:/copied"]
+    volumes: ["./web/src:/copied:ro"]
 secrets: {token: {file: ./token}}
 `
 
@@ -152,7 +152,7 @@ func buildingTenant(t *testing.T) *steading.Tenant {
 	}
 	return suite.NewTenant(t, "builds", steading.TenantSpec{
 		Members:  []steading.Subject{{Kind: "User", Name: "ada"}, {Kind: "User", Name: "bob"}},
-		Registry: &steading.Registry{Prefix: suite.Registry.Host() + "/builds", PullSecretRef: ref("pulls")},
+		Registry: &steading.Registry{Prefix: suite.Registry.Host() + "/builds", PullSecretRef: ref("pulls"), Public: true}, // The registry ignores credentials.
 		Builds:   &steading.Builds{PushSecretRef: ref("pushes"), Size: steading.MustResources("1", "512Mi", "500Mi")},
 		Quota:    steading.Quota{Total: steading.MustResources("1500m", "8Gi", "20Gi")}, // There is room for one builder at a time.
 	})

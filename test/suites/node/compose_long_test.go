@@ -21,6 +21,7 @@ func TestComposeCommands(t *testing.T) { //nolint:tparallel // Other tests chang
 	sideBySide(t, map[string]func(*testing.T){
 		"rollback": aRollbackRunsNoTask, "data": aTaskFollowsItsDatabase, "names": aProxyFollowsItsApp, "run": runEntersWhatDoesNotRun,
 		"readme": commandsOfAReadmeWork, "large": aLargeStackIsDeployed, "timeout": downHasItsOwnTimeout, "result": aTaskKeepsItsResult,
+		"task": aTaskStaysFinished,
 	})
 }
 

@@ -94,12 +94,10 @@ func TestCopiesOfDatabases(t *testing.T) {
 	t.Log("A refresh has the later records too, and loads files into the service that now has a recipe.")
 	acknowledged = s.awaitRecords(s.awaitRecords(0) + 20)
 	s.owner.Want(t, "backup main", 0, "Not included: recent keys of cache")
-	const kept = "the data of cache in /data is not restored"
-	if out := s.owner.Want(t, "restore copy --data-from main", 0, kept); strings.Count(out, "is not restored") != 1 || strings.Contains(out, "does not work") {
-		t.Error("the refresh reports other data than that of cache")
+	if out := s.owner.Want(t, "restore copy --data-from main", 0); strings.Contains(out, "is not restored") || strings.Contains(out, "does not work") {
+		t.Error("the refresh reports missing data")
 	}
 	s.wantRecords("copy", acknowledged, "cache")
-	s.owner.Want(t, "why copy", 0, kept)
 
 	t.Log("The backups have not cost the original any record.")
 	s.wantRecords("main", s.awaitRecords(acknowledged+1), "")

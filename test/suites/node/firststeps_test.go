@@ -51,6 +51,11 @@ func testFirstSteps(t *testing.T) {
 		typed(t, "curl -fsS --noproxy '*' --retry 60 --retry-delay 1 --retry-all-errors "+address, "Hello from Steading")
 		typed(t, "! kubectl get environments -A | grep external-dns")
 	})
+	t.Run("a URL requires sign-in by default", func(t *testing.T) {
+		typed(t, `kubectl wait environment/web -n tenant-globex --for=condition=Exposed --timeout=5m
+url=$(kubectl get environment web -n tenant-globex -o jsonpath='{.status.url}')
+timeout 120 sh -c "until curl -s --noproxy '*' -o /dev/null -w '%{http_code}' $url | grep 401; do sleep 1; done"`, "401")
+	})
 	t.Run("logs and a shell", func(t *testing.T) {
 		typed(t, "kubectl steading logs hello", "on port 8080")
 		typed(t, "echo 'wget -qO- 127.0.0.1:8080' | kubectl steading exec -i hello -- sh", "Hello from Steading")

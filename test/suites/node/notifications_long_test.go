@@ -47,7 +47,8 @@ func TestNotifications(t *testing.T) {
 		StringData: map[string]string{"urls": hook.URL + "/hooks/s3cr3t\n" + mail.URL, "heartbeat": hook.URL + "/push/s3cr3t"},
 	})
 	tenant := suite.NewTenant(t, notifiedTenant, steading.TenantSpec{
-		Notifications: &steading.Notifications{SecretRef: steading.LocalSecretReference{Name: "chat"}}, Backup: &steading.TenantBackup{MinInterval: "1m"},
+		Notifications: &steading.Notifications{SecretRef: steading.LocalSecretReference{Name: "chat"}},
+		Backup:        &steading.TenantBackup{Schedule: steading.NoBackupSchedule, KeepDeleted: steading.NoLastBackup, MinInterval: "1m"},
 	})
 	staging, own, shop := breakableEnvironments(t)
 	lines := []string{"notifications are set up"}

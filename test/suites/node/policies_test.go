@@ -41,16 +41,18 @@ func testNetworkPolicies(t *testing.T) {
 
 	mcp := "globex-mcp.globex-web.svc.cluster.local:80"
 	metrics := net.JoinHostPort(runtimePod(t, "globex-web").Status.PodIP, "9100")
+	// The URL of web requires sign-in, so only the gate may reach its port from another namespace. The example hello is public.
+	public := "globex-web.globex-hello.svc.cluster.local:80"
 	cloud := serveLinkLocal(t)
-	// An unreachable target would also appear blocked, so check that each target is reachable from the namespace "plain".
+	// An unreachable target would also appear blocked, so check that each target is reachable from some namespace.
 	cases := []struct {
 		namespace     string
 		done, refused []string
 	}{
 		{namespace: "globex-web", done: []string{mcp, metrics}, refused: []string{cloud}},
-		{namespace: "net-other", done: []string{mcp}, refused: []string{metrics, cloud}},
-		{namespace: "plain", done: []string{mcp, cloud}, refused: []string{metrics}},
-		{namespace: "scraper", done: []string{mcp, metrics}},
+		{namespace: "net-other", done: []string{public}, refused: []string{mcp, metrics, cloud}},
+		{namespace: "plain", done: []string{public, cloud}, refused: []string{mcp, metrics}},
+		{namespace: "scraper", done: []string{metrics}, refused: []string{mcp}},
 	}
 	for _, tc := range cases {
 		t.Run("from "+tc.namespace, func(t *testing.T) {

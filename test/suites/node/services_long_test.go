@@ -28,7 +28,7 @@ func TestServices(t *testing.T) { //nolint:tparallel // Other tests change the s
 }
 
 // servicesAreBackedUp checks that running services are backed up, cloned without a second migration, and restored in place, both
-// individually and together. Only the service whose command is PID 1 restarts for the backup.
+// individually and together. No service restarts for the backup, not even the one whose command is PID 1.
 func servicesAreBackedUp(t *testing.T) {
 	d := backups.Started(t, &suite)
 	s := newShop(t, "stacksaved", func(spec *steading.EnvironmentSpec) {
@@ -38,17 +38,16 @@ func servicesAreBackedUp(t *testing.T) {
 		})
 	})
 	s.await(steading.PowerRunning)
-	outlives := map[string]bool{"db": true, "worker": true, "web": true, "bare": false}
-	for service := range outlives {
+	services := []string{"db", "worker", "web", "bare"}
+	for _, service := range services {
 		s.must(service, "sh", "-c", ": >/dev/shm/installed")
 	}
 	export := backups.NewExport("first", s.e)
 	d.Run(t, export, backupv1.Complete)
 	first := export.Status.Environments[0]
 	t.Logf("frozen for %d ms; restarted: %s", first.FrozenMilliseconds, first.Restarted)
-	onlyBare := strings.HasPrefix(first.Restarted, `service bare: its first process, "perl"`) && !strings.Contains(first.Restarted, ";")
-	if first.Attempts != 1 || first.FrozenMilliseconds == 0 || !onlyBare {
-		t.Errorf("want one attempt that freezes all but the service bare: %+v", first)
+	if first.Attempts != 1 || first.FrozenMilliseconds == 0 || first.Restarted != "" || !first.Consistent() {
+		t.Errorf("want one attempt without a restart: %+v", first)
 	}
 	var stores []string
 	for _, store := range first.Stores {
@@ -58,9 +57,9 @@ func servicesAreBackedUp(t *testing.T) {
 		t.Errorf("the backup has %s", got)
 	}
 	d.AwaitResumed(t, s.e)
-	for service, want := range outlives {
-		if have := s.must(service, "sh", "-c", "test ! -e /dev/shm/installed || echo kept") == "kept"; have != want {
-			t.Errorf("the container of %s has outlived the backup: %t", service, have)
+	for _, service := range services {
+		if s.must(service, "sh", "-c", "test ! -e /dev/shm/installed || echo kept") != "kept" {
+			t.Errorf("the backup has replaced the container of %s", service)
 		}
 	}
 	s.wantPage("1") // The web server is thawed.

@@ -15,8 +15,8 @@ import (
 // only a small one.
 func TestStories(t *testing.T) {
 	harness.Together(t, harness.Stories{
-		testTutorial, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersEnterEnvironments,
-		testMakeForge, testJobsRunOnce, testPrivateRepositoryAndSecret, testSetUp, testWorkInTheDefaultRuntime, testTasks, testPackages,
+		testTutorial, testTheDefaultsLoseNoData, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersEnterEnvironments,
+		testMakeForge, testJobsRunOnce, testPrivateRepositoryAndSecret, testSetUp, testWorkInTheDefaultRuntime, testPackages,
 	})
 }
 

@@ -64,8 +64,7 @@ func newSite(t *testing.T, e *steading.Environment, password string) site {
 		git:       &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: map[string]string{"password": password, "ca.crt": host.CA}},
 	}
 	r := e.Spec.Runtime
-	// With Init set, the pod shares its process namespace. The git clone must report its result although it is not PID 1.
-	r.Command, r.Args, r.Init = nil, r.Command, new(true)
+	r.Command, r.Args = nil, r.Command // The image's own command line also gets the agent as its init process.
 	r.WorkingDir, r.EnvFrom = "/srv/shop", []steading.VariablesFrom{{Kind: "Secret", Name: "shop"}}
 	r.Home = &steading.HomeVolume{Path: "/srv", Size: new(resource.MustParse("3Gi"))}
 	e.Spec.Repository = &steading.Repository{URL: host.URL, SecretRef: &steading.LocalSecretReference{Name: "git"}}

@@ -49,6 +49,8 @@ connectors:
 type dexServer struct {
 	dir, address string
 	roots        *x509.CertPool
+	// upstream is the URL of the provider behind the running Dex.
+	upstream string
 }
 
 func prepareDex(dir string) (*dexServer, error) {
@@ -72,10 +74,11 @@ func (d *dexServer) start(t *testing.T, client, loginURL string, users oidc.User
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.Dex)
 	must(t, err)
+	d.upstream = oidc.Start(t, d.issuer()+"/callback", users)
 	values := map[string]string{
 		"ISSUER": d.issuer(), "ADDRESS": d.address, "CERTIFICATE": d.certificateFile(), "KEY": d.keyFile(),
 		"CLIENT": client, "SECRET": oidc.ClientSecret, "REDIRECT": loginURL + login.CallbackPath,
-		"UPSTREAM": oidc.Start(t, d.issuer()+"/callback", users), "UPSTREAM_CLIENT": oidc.ClientID,
+		"UPSTREAM": d.upstream, "UPSTREAM_CLIENT": oidc.ClientID,
 	}
 	file := filepath.Join(t.TempDir(), "dex.yaml")
 	must(t, os.WriteFile(file, []byte(os.Expand(dexConfig, func(name string) string { return values[name] })), 0o600))

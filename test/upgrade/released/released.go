@@ -25,6 +25,7 @@ var All = []Release{
 	{"v0.7.0", "c311a73a54e67dd28be4b4cf95d7cde71ef4e3a1"},
 	{"v0.8.0", "029d8995c162a3cfa615173b1cb75f40aebb38e9"},
 	{"v0.9.0", "8e35afeef25f3b068b618e060f2be414ebb6c411"},
+	{"v0.10.0", "4229118d44d7c0077e00e4dc35e8342b53863654"},
 }
 
 // Last returns the newest release.

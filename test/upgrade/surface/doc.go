@@ -1,8 +1,10 @@
-// Package surface tests that this tree still provides the public interface of every release: fields and their defaults, chart values,
-// packages, commands and flags, metrics, make targets, and the Go API of apis with its conditions, reasons and annotations.
+// Package surface tests that this tree still provides the released public interface: fields and their defaults, chart values, packages,
+// commands and flags, metrics, make targets, conditions, reasons, labels and annotations.
 //
-// The interface is in testdata, as sorted lines. Each line is stored only under the release that introduced it, so a release's files show
-// what that release added. These files never change. The following command writes them for a new release, from its commit:
+// The record is in testdata, as sorted lines. To remove something on purpose, delete its line, and put the upgrade step into the changelog.
+// A field is stored data, so replace its line with a comment that starts with # and names the test of its migration.
 //
-//	go test ./test/upgrade/surface -write=v0.10.0
+// At a release, the following command adds what is new. It writes nothing if a recorded line no longer holds.
+//
+//	go test ./test/upgrade/surface -write
 package surface

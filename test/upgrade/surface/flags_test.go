@@ -15,19 +15,17 @@ import (
 	"github.com/steading-dev/steading/test/harness/slow"
 )
 
-// programs maps each binary that users run to its package paths. If there are several paths, the first that exists in a source tree is
-// used, because other tests link that package too.
-var programs = map[string][]string{
-	"function-steading": {"functions/cmd"},
-	"provider-runtime":  {"providers/runtime/cmd"},
-	"provider-forgejo":  {"providers/forgejo/cmd"},
-	"provider-engine":   {"providers/engine/cmd"},
-	"provider-backup":   {"providers/backup/cmd"},
-	"seal":              {"providers/runtime/cmd/seal"},
-	"build":             {"package/cmd/build"},
-	"steading-local":    {"local/cmd/steading-local", "cluster/local/cmd/steading-local"},
-	"steading-backup":   {"providers/backup/cmd/steading-backup"},
-	"kubectl-steading":  {"kubectl/cmd/kubectl-steading", "cluster/cmd/kubectl-steading"},
+// programs maps each binary that users run to its package.
+var programs = map[string]string{
+	"function-steading": "functions/cmd",
+	"provider-runtime":  "providers/runtime/cmd",
+	"provider-forgejo":  "providers/forgejo/cmd",
+	"provider-engine":   "providers/engine/cmd",
+	"provider-backup":   "providers/backup/cmd",
+	"seal":              "providers/runtime/cmd/seal",
+	"build":             "package/cmd/build",
+	"steading-local":    "local/cmd/steading-local",
+	"kubectl-steading":  "kubectl/cmd/kubectl-steading",
 }
 
 // flags returns a line for each command and flag in a binary's help, and for each flag's shorthand, default and environment variable.
@@ -35,15 +33,8 @@ func flags(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	slow.Test(t)
 	dependOn(t, tree, "agent", "apis", "functions", "gate", "internal", "kubectl", "local", "package", "providers")
-	for name, paths := range programs {
-		i := slices.IndexFunc(paths, func(path string) bool {
-			_, err := os.Stat(filepath.Join(tree, path, "main.go"))
-			return err == nil
-		})
-		if i < 0 {
-			continue // The binary was added in a later release.
-		}
-		content, err := build.Options{RepoDir: tree, BuildFlags: toolchain.BuildFlags()}.Binary(t.Context(), "./"+paths[i])
+	for name, path := range programs {
+		content, err := build.Options{RepoDir: tree, BuildFlags: toolchain.BuildFlags()}.Binary(t.Context(), "./"+path)
 		must(t, err)
 		built := program{t, filepath.Join(t.TempDir(), name)}
 		must(t, os.WriteFile(built.file, content, 0o700))

@@ -31,7 +31,7 @@ func names(t *testing.T, tree string) (lines []string) {
 	add("make variable", makeVariable, "Makefile")
 	// Read the metrics from the documentation page. It is generated from the code, and other tests compare it with what the processes
 	// serve.
-	add("metric", metricRow, glob(t, tree, "docs/reference/metrics.md", "docs/metrics.md")[0])
+	add("metric", metricRow, "docs/reference/metrics.md")
 
 	for _, file := range glob(t, tree, "package/*/crossplane.yaml") {
 		p := parse[struct {

@@ -8,98 +8,49 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/steading-dev/steading/test/upgrade/released"
 )
 
 const thisTree = "../../.."
 
-var write = flag.String("write", "", "first write the files of the release with this version, from its commit")
+var write = flag.Bool("write", false, "add this tree's interface to the record")
 
-// parts lists the parts of the public interface. Each part has a file for each release.
+// parts lists the parts of the public interface. Each part has a file in testdata.
 var parts = []struct {
 	name string
 	// offered returns the lines that describe this part of a source tree's interface.
 	offered func(t *testing.T, tree string) []string
-	// broken returns the lines of a release that no longer hold.
+	// broken returns the recorded lines that no longer hold.
 	broken func(t *testing.T, old, now []string) []string
 }{
 	{"fields", fields, narrowed},
 	{"values", values, narrowed},
 	{"names", names, missing},
-	{"go", goAPI, missing},
+	{"constants", constants, missing},
 	{"flags", flags, missing},
 }
 
 func TestWhatWasReleasedIsStillOffered(t *testing.T) {
-	if *write != "" {
-		writeFiles(t, *write)
-	}
 	for _, part := range parts {
 		t.Run(part.name, func(t *testing.T) {
-			now := sorted(part.offered(t, thisTree))
-			for _, r := range released.All {
-				for _, b := range part.broken(t, introduced(t, r, part.name), now) {
-					t.Errorf("since %s: %s", r.Version, b)
+			file := filepath.Join("testdata", part.name+".txt")
+			var comments, recorded []string
+			for line := range strings.Lines(read(t, ".", file)) {
+				line = strings.TrimSpace(line)
+				if strings.HasPrefix(line, "#") {
+					comments = append(comments, line)
+				} else {
+					recorded = append(recorded, line)
 				}
+			}
+			now := sorted(part.offered(t, thisTree))
+			for _, b := range part.broken(t, recorded, now) {
+				t.Error(b)
+			}
+			if *write && !t.Failed() {
+				must(t, os.WriteFile(file, []byte(strings.Join(append(comments, now...), "\n")+"\n"), 0o644))
 			}
 		})
 	}
-}
-
-func writeFiles(t *testing.T, version string) {
-	t.Helper()
-	r, err := released.Named(version)
-	must(t, err)
-	tree := t.TempDir()
-	must(t, r.CheckOut(t.Context(), thisTree, tree))
-	for _, part := range parts {
-		name := file(r, part.name)
-		must(t, os.MkdirAll(filepath.Dir(name), 0o755))
-		recorded := recordedBefore(t, r, part.name)
-		var text strings.Builder
-		for _, line := range sorted(part.offered(t, tree)) {
-			if !recorded[line] {
-				text.WriteString(line + "\n")
-			}
-		}
-		must(t, os.WriteFile(name, []byte(text.String()), 0o644))
-	}
-}
-
-func TestEachLineIsRecordedOnce(t *testing.T) {
-	for _, part := range parts {
-		for _, r := range released.All {
-			recorded := recordedBefore(t, r, part.name)
-			for _, line := range introduced(t, r, part.name) {
-				if recorded[line] {
-					t.Errorf("%s repeats a line of an earlier release: %s", file(r, part.name), line)
-				}
-			}
-		}
-	}
-}
-
-// introduced returns the lines that a release added to a part of the interface.
-func introduced(t *testing.T, r released.Release, part string) []string {
-	t.Helper()
-	return strings.FieldsFunc(read(t, ".", file(r, part)), func(c rune) bool { return c == '\n' })
-}
-
-// recordedBefore returns the lines of a part that the releases before r introduced.
-func recordedBefore(t *testing.T, r released.Release, part string) map[string]bool {
-	t.Helper()
-	recorded := map[string]bool{}
-	for _, earlier := range released.All[:slices.Index(released.All, r)] {
-		for _, line := range introduced(t, earlier, part) {
-			recorded[line] = true
-		}
-	}
-	return recorded
-}
-
-func file(r released.Release, part string) string {
-	return filepath.Join("testdata", r.Version, part+".txt")
 }
 
 func sorted(lines []string) []string {

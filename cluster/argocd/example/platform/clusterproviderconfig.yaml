@@ -8,7 +8,7 @@ metadata:
 spec:
   runtimeChart:
     repository: ghcr.io/steading-dev/charts/runtime
-    version: 0.10.0
+    version: 0.11.0
   canonicalImage: ghcr.io/steading-dev/devops
   allowedImages: [docker.io/library]
   # The auth proxy (gate), for URLs that require sign-in or that wake their environment.

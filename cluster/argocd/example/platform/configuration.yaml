@@ -8,4 +8,4 @@ metadata:
     # Deleting the Configuration would delete its CRDs, and therefore all tenants.
     argocd.argoproj.io/sync-options: Prune=confirm,Delete=confirm
 spec:
-  package: ghcr.io/steading-dev/configuration-steading:v0.10.0
+  package: ghcr.io/steading-dev/configuration-steading:v0.11.0

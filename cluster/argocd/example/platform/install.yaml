@@ -10,7 +10,7 @@ spec:
   project: platform
   source:
     repoURL: https://github.com/steading-dev/steading
-    targetRevision: v0.10.0
+    targetRevision: v0.11.0
     path: cluster/install
   destination:
     server: https://kubernetes.default.svc

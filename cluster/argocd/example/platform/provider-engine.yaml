@@ -8,4 +8,4 @@ metadata:
     argocd.argoproj.io/sync-wave: "20"
     argocd.argoproj.io/sync-options: Prune=confirm,Delete=confirm
 spec:
-  package: ghcr.io/steading-dev/provider-engine:v0.10.0
+  package: ghcr.io/steading-dev/provider-engine:v0.11.0

@@ -6,11 +6,11 @@
 local waiting = {
   CheckFailing = true, Creating = true, CredentialPending = true, DataKept = true, DefinitionsNotReady = true,
   EgressProxyStarting = true, Expired = true, Exporting = true, Exposing = true, Held = true,
-  Issuing = true, NotAdmitted = true, NotExposed = true, NotProcessed = true, PendingDecision = true,
-  Planned = true, Pulling = true, Record = true, Resizing = true, Restoring = true,
-  RollingOut = true, SettingUp = true, TenantNotReady = true, Unschedulable = true, Updating = true,
-  Waiting = true, WaitingForBoundary = true, WaitingForBuilder = true, WaitingForDependents = true, WaitingForPlacement = true,
-  WaitingForQueue = true,
+  Issuing = true, NoSchedule = true, NotAdmitted = true, NotExposed = true, NotProcessed = true,
+  PendingDecision = true, Planned = true, Pulling = true, Record = true, Resizing = true,
+  Restoring = true, RollingOut = true, SettingUp = true, TenantNotReady = true, Unschedulable = true,
+  Updating = true, Waiting = true, WaitingForBoundary = true, WaitingForBuilder = true, WaitingForDependents = true,
+  WaitingForPlacement = true, WaitingForQueue = true,
 }
 -- end of generated
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/test/harness/bundles"
 	"github.com/steading-dev/steading/test/harness/databases"
@@ -59,6 +60,29 @@ func TestMariaDB(t *testing.T) {
 		}
 		wantSame(t, "the next table", "1", fresh.SQL(t, "aaa", "SELECT n FROM later"))
 		wantSame(t, "the server's state", old.SQL(t, "shop", mariaDBState), fresh.SQL(t, "shop", mariaDBState))
+	})
+	t.Run("a dump that would lose data is detected", func(t *testing.T) {
+		asking := from
+		asking.order.Action = mover.Ask
+		old.SQL(t, "mysql", "DROP DATABASE IF EXISTS aaa; CREATE DATABASE aaa; USE aaa; CREATE TABLE `a``b` (price FLOAT, `la``t` FLOAT, fixed FLOAT(10,4));"+
+			"INSERT INTO `a``b` VALUES (9.99, NULL, 1234.5678), (0, -1e-20, 0); CREATE VIEW thirds AS SELECT CAST(price / 7 AS FLOAT) AS third FROM `a``b`")
+		if r := asking.ask(t); !r.Done {
+			t.Errorf("with exact values: %+v", r)
+		}
+		old.SQL(t, "aaa", "INSERT INTO `a``b` VALUES (1, 52.520008, 0)")
+		if r := asking.ask(t); r.Reason != mover.DumpInexact || !strings.Contains(r.Message, "would round FLOAT values of table `aaa`.`a``b`") {
+			t.Errorf("with seven digits: %+v", r)
+		}
+		old.SQL(t, "aaa", "CREATE TABLE audited (n INT) WITH SYSTEM VERSIONING; INSERT INTO audited VALUES (1); UPDATE audited SET n = 2")
+		if r := asking.ask(t); r.Reason != mover.DumpInexact || !strings.Contains(r.Message, "history of table `aaa`.`audited`") {
+			t.Errorf("with a history: %+v", r)
+		}
+
+		// If one of these comparisons fails, the dump has become exact, and needs no check anymore.
+		to.restore(t, from.dump(t))
+		const unchanged = "SELECT count(*) FROM `a``b` WHERE `la``t` = CAST(52.520008 AS FLOAT); SELECT count(*) FROM audited FOR SYSTEM_TIME ALL"
+		wantSame(t, "the original", "1\n2", old.SQL(t, "aaa", unchanged))
+		wantSame(t, "the restored dump", "0\n1", fresh.SQL(t, "aaa", unchanged))
 	})
 	t.Run("a server without databases", func(t *testing.T) {
 		to.restore(t, empty)

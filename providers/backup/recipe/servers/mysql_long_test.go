@@ -54,6 +54,19 @@ func TestMySQL(t *testing.T) {
 		wantSame(t, "what a restored user reads by its role", "7\n", shell(t, server.Env,
 			`MYSQL_PWD=his-password mysql --no-defaults --default-character-set=utf8mb4 -h 127.0.0.1 -P `+port+` -u "Jürgen's" -BNe 'TABLE annex.items'`))
 	})
+	t.Run("only a server with replicas logs a restore", func(t *testing.T) {
+		logs := server.SQL(t, "mysql", "SHOW BINARY LOGS")
+		c.restore(t, b)
+		wantSame(t, "the binary logs", logs, server.SQL(t, "mysql", "SHOW BINARY LOGS"))
+		server.SQL(t, "mysql", "SET sql_log_bin = 0; CREATE USER replica; GRANT REPLICATION SLAVE ON *.* TO replica")
+		c.restore(t, b)
+		if server.SQL(t, "mysql", "SHOW BINARY LOGS") == logs {
+			t.Error("a replica would miss the restore")
+		}
+		if size := b.Artifacts[0].DiskBytes; size <= empty.Artifacts[0].DiskBytes {
+			t.Errorf("the databases are recorded with %d bytes", size)
+		}
+	})
 	t.Run("a dump does not wait for a lock", func(t *testing.T) {
 		const holder = "FROM information_schema.processlist WHERE state = 'User sleep'"
 		c.wantLockReported(t, server, "shop", "LOCK TABLES noise WRITE; SELECT SLEEP(600)", "SELECT count(*) "+holder, "`noise`")

@@ -27,6 +27,10 @@ func TestPostgres(t *testing.T) {
 	old.SQL(t, "app", "ALTER ROLE app NOCREATEDB CONNECTION LIMIT 50")
 	b := from.withLostConnections(t, "psql", "pg_dumpall", "pg_dump").dump(t)
 
+	if size := b.Artifacts[0].DiskBytes; size < 1<<20 {
+		t.Errorf("the databases are recorded with %d bytes", size)
+	}
+
 	t.Run("age and pg_restore open it", func(t *testing.T) {
 		i := slices.Index(strings.Split(from.byHand(t, b, "tar -xzO INDEX"), "\n"), "app")
 		script := from.byHand(t, b, fmt.Sprintf("tar -xzO %d.pgc | pg_restore -f -", i))

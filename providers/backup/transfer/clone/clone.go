@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/seedbackup"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
@@ -23,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/loadbundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/overwrite"
 	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
+	"github.com/steading-dev/steading/providers/backup/transfer/refresh"
 	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 	"github.com/steading-dev/steading/providers/internal/framework"
@@ -107,6 +109,13 @@ func (c clone) accept(ctx context.Context) error {
 		verification = loadbundle.ReadFirst
 	}
 	source := c.origin.Spec.ForProvider.From
+	switch unfinished, err := c.Catalog.UnfinishedSeedBackups(ctx, source, c.Claim.Name); {
+	case err != nil:
+		return err
+	case len(unfinished) > 0:
+		c.Status.Wait(seedbackup.Waiting(&unfinished[0], source.Environment))
+		return nil
+	}
 	seed, err := c.Catalog.ChooseSeed(ctx, source, c.Claim.Name)
 	if err != nil {
 		return err
@@ -116,28 +125,36 @@ func (c clone) accept(ctx context.Context) error {
 	if from == nil {
 		return err
 	}
+	if err := secrets.RequireOmitted(ctx, c.Run, from.Manifest); err != nil {
+		return err
+	}
+	if err := c.inheritAccess(ctx, from.Manifest); err != nil {
+		return err
+	}
 	if err := secrets.HandToReleases(ctx, c.Run, from.Bundle, c.origin); err != nil {
 		return err
 	}
+	from.AddSyncedMounts(c.Claim.Spec)
 	if err := loadbundle.Accept(ctx, c.Run, from); err != nil {
 		return err
 	}
 	if seed.Newer != "" {
-		c.Status.Note("the newer backup %s was skipped, since backups that were requested with --files are preferred", seed.Newer)
+		c.Status.Note("the newer backup %s was skipped, since no user requested it, and the seed sets spec.backup.files", seed.Newer)
 	}
 	c.Status.Message = awaitsVolumes
 	return nil
 }
 
 // wanted selects the artifacts of a copy. A copy without a synced directory, such as a preview, has the project's files in its images, so
-// the backup's synced directory is not missing from it.
+// the backup's synced directory is not missing from it. Likewise, a copy that syncs its bind mounts does not need their volume.
 func (c clone) wanted(m bundle.Manifest) ([]bundle.Artifact, error) {
 	saved, err := loadbundle.SpecOf(m)
+	wanted := slices.DeleteFunc(slices.Clone(m.Artifacts), func(a bundle.Artifact) bool { return refresh.SyncsInstead(c.Claim.Spec, catalog.StoreOf(a)) })
 	synced := steading.SyncedVolume(saved.Volumes)
 	if synced == nil || slices.ContainsFunc(c.Claim.Spec.Volumes, func(v steading.Volume) bool { return v.Name == synced.Name }) {
-		return m.Artifacts, err
+		return wanted, err
 	}
-	return slices.DeleteFunc(slices.Clone(m.Artifacts), func(a bundle.Artifact) bool {
+	return slices.DeleteFunc(wanted, func(a bundle.Artifact) bool {
 		return a.Component == names.RuntimeContainer && a.Kind == datastores.Volume && a.Name == names.PodVolume(synced.Name)
 	}), nil
 }

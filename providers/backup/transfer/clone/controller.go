@@ -76,7 +76,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (framework.
 		state = framework.Missing
 	case mg.Status.AtProvider.Phase.Final() && !startsAgain(mg):
 		mg.SetConditions(mg.GetCondition(xpv2.TypeReady).WithObservedGeneration(mg.Generation))
-		if err := resolveGaps(ctx, e.platform.Client, mg); err != nil {
+		if err := resolveGaps(ctx, e.platform, mg); err != nil {
 			return framework.Unknown, err
 		}
 	default:

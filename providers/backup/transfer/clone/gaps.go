@@ -9,11 +9,13 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/datagaps"
+	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
 // hasGaps reports whether an Origin has completed without some of its data, or with a database that does not work.
 func hasGaps(o *v1alpha1.Origin) bool {
-	return o.Status.AtProvider.Phase == v1alpha1.Complete && datagaps.Has(o.Status.AtProvider)
+	p := o.Status.AtProvider
+	return p.Phase == v1alpha1.Complete && (p.Reason == steading.ReasonPartiallyRestored || p.Reason == steading.ReasonDataCheckFailed)
 }
 
 // mayResolveGaps reports whether a changed Environment, TenantRestore or TenantExport may resolve the gaps of an Origin.
@@ -34,14 +36,23 @@ func mayResolveGaps(o *v1alpha1.Origin, changed client.Object) bool {
 
 // resolveGaps removes the gaps that no longer exist from an Origin's status, and thus from the Environment's condition Restored. The result
 // outlasts the restore or the backup that has resolved a gap.
-func resolveGaps(ctx context.Context, c client.Reader, o *v1alpha1.Origin) error {
+func resolveGaps(ctx context.Context, p *reconciliation.Platform, o *v1alpha1.Origin) error {
 	if !hasGaps(o) {
 		return nil
 	}
-	claim := o.Spec.ForProvider.Claim
+	c, claim := p.Client, o.Spec.ForProvider.Claim
 	e, restores, exports := &steading.Environment{}, &v1alpha1.TenantRestoreList{}, &v1alpha1.TenantExportList{}
 	if err := c.Get(ctx, client.ObjectKey(claim), e); err != nil {
 		return errors.Wrap(client.IgnoreNotFound(err), "cannot read the Environment")
+	}
+	isRehearsal, err := p.IsScratch(ctx, claim.Namespace, claim.Name)
+	if err != nil {
+		return err
+	}
+	// Before v0.11.0, every omission counted as a gap. That is still the case for a rehearsal.
+	if !datagaps.Has(o.Status.AtProvider) && !isRehearsal {
+		o.Status.AtProvider = datagaps.Reevaluated(o.Status.AtProvider)
+		return nil
 	}
 	if err := errors.Join(c.List(ctx, restores, client.InNamespace(claim.Namespace)), c.List(ctx, exports, client.InNamespace(claim.Namespace))); err != nil {
 		return errors.Wrap(err, "cannot list the tenant's restores and backups")

@@ -7,7 +7,6 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
@@ -24,7 +23,7 @@ type Dump struct {
 // servers are copied instead of their dumps, where that loses no data.
 func ExportDump(in Inventory, omitted []runtimev1.Omission, files bool) Dump {
 	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool {
-		return o.Reason != string(steading.ReasonServerBroken) && o.Reason != mover.DatabaseLocked
+		return o.Reason != string(steading.ReasonServerBroken) && o.Reason != mover.DatabaseLocked && o.Reason != mover.DumpInexact
 	})
 	var broken, alwaysDumped []string
 	for _, s := range in.Stores {
@@ -131,7 +130,7 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 	instead := "its volumes are copied as they are"
 	missing := mustKeepRunning(s) || WithoutVolume(s) || s.Declaration.External()
 	if missing {
-		instead = bundle.LacksData
+		instead = "the bundle lacks its data"
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
 		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: strings.TrimSuffix(why, ".") + "; " + instead, DataMissing: missing,
@@ -142,12 +141,27 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 // LeaveOutLocked records in an export's status that a server's volumes are copied, because its dump waits for a lock. It reports whether
 // such a copy has all of the server's data.
 func LeaveOutLocked(in Inventory, p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
-	if needsDump(in, s) || notDumped(p.NotIncluded, s) {
+	return !needsDump(in, s) && copyFilesInstead(p, s, mover.DatabaseLocked, why)
+}
+
+// LeaveOutInexact records in an export's status that a server's volumes are copied, because its dump would lose data. It reports whether
+// that was not recorded before.
+func LeaveOutInexact(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
+	return copyFilesInstead(p, s, mover.DumpInexact, why)
+}
+
+// FilesSuffice reports whether a copy of the volumes has all data of a server, and of the other stores in its group.
+func FilesSuffice(in Inventory, server runtimev1.FoundStore) bool {
+	return !slices.ContainsFunc(in.Stores, func(s runtimev1.FoundStore) bool {
+		return groupOf(s) == groupOf(server) && !s.Declaration.External() && needsDump(in, s)
+	})
+}
+
+func copyFilesInstead(p *v1alpha1.Progress, s runtimev1.FoundStore, reason, why string) bool {
+	if notDumped(p.NotIncluded, s) {
 		return false
 	}
-	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
-		Name: dumpOf(s), Reason: mover.DatabaseLocked, Message: why + "; the database is copied as files instead",
-	})
+	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{Name: dumpOf(s), Reason: reason, Message: why + "; the database is copied as files instead"})
 	return true
 }
 

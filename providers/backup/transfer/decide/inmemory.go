@@ -21,13 +21,18 @@ type InMemory struct {
 	NotIncluded []runtimev1.Omission
 }
 
-// PlanInMemory returns the treatment of the in-memory servers among the services. planned holds the stores of the backup.
-func PlanInMemory(in Inventory, services []steading.Container, planned []v1alpha1.StoreProgress) (plan InMemory) {
+// PlanInMemory returns the treatment of the in-memory servers among the services and the components. planned holds the stores of the backup.
+// isFailing reports whether a volume of spec.volumes is nearly full or read-only.
+func PlanInMemory(in Inventory, services []steading.Container, planned []v1alpha1.StoreProgress, isFailing func(volume string) bool) (plan InMemory) {
 	for _, c := range services {
 		if in.Stopped || c.IsRuntime() || isDumped(c, planned) {
 			continue
 		}
-		switch pause := serverconfig.PauseOf(c.Service); pause.Method {
+		pause := serverconfig.PauseOf(c.Service)
+		if pause.Method == serverconfig.Stop && slices.ContainsFunc(c.Mounts, func(m steading.Mount) bool { return isFailing(m.Volume) }) {
+			pause = serverconfig.Pause{Method: serverconfig.NeverStop, Loss: "a stop could discard them, since its volume is nearly full or read-only"}
+		}
+		switch pause.Method {
 		case serverconfig.Stop:
 			plan.Stop = append(plan.Stop, c.Name)
 		case serverconfig.NeverStop:
@@ -36,6 +41,15 @@ func PlanInMemory(in Inventory, services []steading.Container, planned []v1alpha
 				Name: "recent keys of " + c.Name, Reason: KeysInMemory, Message: "they may be only in memory, because the server is not dumped, and " + pause.Loss,
 			})
 		case serverconfig.FreezeOrStop:
+		}
+	}
+	for _, w := range in.Workloads {
+		dumped := slices.ContainsFunc(planned, func(s v1alpha1.StoreProgress) bool { return in.Find(s.StoreReference).Workload == w.Ref })
+		if !in.Stopped && w.Role == runtimev1.RoleInMemory && w.Component != names.RuntimeContainer && !dumped {
+			plan.NotIncluded = append(plan.NotIncluded, runtimev1.Omission{
+				Name: "recent keys of " + w.Ref, Reason: KeysInMemory,
+				Message: "they may be only in memory, because the server is not dumped: declare a store with a recipe for component " + w.Component,
+			})
 		}
 	}
 	return plan

@@ -45,6 +45,8 @@ type LiveExport struct {
 	// Hold is the hold requested in the Task's spec, and Seen is the Task's observed status.
 	Hold *runtimev1.Hold
 	Seen runtimev1.TaskObservation
+	// Scoped is true if the export may stop only some workloads. The others keep running if they cannot be frozen.
+	Scoped bool
 }
 
 // An Action is a change to a Task's hold.
@@ -65,8 +67,8 @@ type Pause struct {
 	Freeze runtimev1.Freeze
 	// Restarted is the reason for stopping the workloads. It is set when that decision is made.
 	Restarted string
-	// AtRest is true if the movers run their last pass as if all workloads were stopped. The movers then wait until no process in the
-	// environment is running.
+	// AtRest is true if the movers run their last pass as if all workloads were stopped. The movers then wait until no stoppable
+	// workload has a running process.
 	AtRest bool
 	// Postponed is true if the bundle's point in time is not fixed yet, even though the environment is frozen.
 	Postponed bool
@@ -110,6 +112,8 @@ func (x LiveExport) hold(live []Mover) Pause {
 		return slices.ContainsFunc(live, func(m Mover) bool { return m.Stage == stage })
 	}
 	switch {
+	case x.Scoped && (reached(mover.Restless) || reached(mover.Untracked) || x.Home.Silent):
+		return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, AtRest: true}
 	case reached(mover.Restless):
 		return x.restless()
 	case reached(mover.Untracked):
@@ -142,19 +146,24 @@ func (x LiveExport) restless() Pause {
 
 func (x LiveExport) homeAlone() bool { return len(x.WithHome)+len(x.Others) == 0 }
 
-// partlyFrozen reports whether any frozen pod still has a running process.
+// partlyFrozen reports whether any frozen pod that may be stopped still has a running process.
 func (x LiveExport) partlyFrozen() bool {
-	return slices.ContainsFunc(x.Seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Pod != "" && f.Running != "" })
+	return slices.ContainsFunc(x.Seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Pod != "" && f.Running != "" && !f.Spared })
 }
 
-// Restarts returns a message that lists which of the runtime and the services were stopped instead of frozen, and why. The runtime is not
-// named if there are no services, and services with the same cause are listed together. The spared services keep running instead.
-func Restarts(seen runtimev1.TaskObservation, hasServices bool, spared ...string) string {
+// Restarts returns a message that lists which of the runtime and the services were stopped instead of frozen, and why.
+func Restarts(seen runtimev1.TaskObservation, hasServices bool) string {
+	return refusals(slices.DeleteFunc(seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Spared }), hasServices)
+}
+
+// refusals lists why workloads were not frozen. The runtime is not named if there are no services, and services with the same cause are
+// listed together.
+func refusals(freezes []*runtimev1.FreezeObservation, hasServices bool) string {
 	var all, causes []string
 	services := map[string][]string{}
-	for _, f := range seen.Freezes() {
+	for _, f := range freezes {
 		switch cause := f.Refused; {
-		case cause == "", slices.Contains(spared, f.Service):
+		case cause == "":
 		case f.Service != "":
 			if services[cause] == nil {
 				causes = append(causes, cause)

@@ -35,6 +35,9 @@ func TestRestartsListOnlyTheStoppedWorkloads(t *testing.T) {
 	if have := Restarts(withService(runtimev1.FreezeObservation{Refused: "it is starting"}), true); have != "service web: it is starting" {
 		t.Error(have)
 	}
+	if have := Restarts(withService(runtimev1.FreezeObservation{Refused: "it is starting", Spared: true}), true); have != "" {
+		t.Error(have)
+	}
 }
 
 func TestServicesWithOneCauseAreNamedTogether(t *testing.T) {
@@ -52,6 +55,9 @@ func TestServicesWithOneCauseAreNamedTogether(t *testing.T) {
 func TestThePauseOfALiveExport(t *testing.T) {
 	const waiting, fixed = mover.Waiting, mover.Fixed
 	all := func(signal string) Pause { return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, Signal: signal} }
+	lastPass := func(signal string) Pause {
+		return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, AtRest: true, Signal: signal}
+	}
 	for name, tc := range map[string]struct {
 		export LiveExport
 		want   Pause
@@ -77,6 +83,18 @@ func TestThePauseOfALiveExport(t *testing.T) {
 		"that service has stopped": {
 			LiveExport{Home: at(mover.Restless)[0], Hold: holdAll, Seen: withService(runtimev1.FreezeObservation{Running: "node", Refused: "node"})},
 			Pause{Action: Hold, Freeze: runtimev1.FreezeAll, AtRest: true, Signal: mover.Stopped},
+		},
+		"a spared service keeps changing the home": {
+			LiveExport{Home: at(mover.Restless)[0], Hold: holdPossible, Scoped: true, Seen: withService(runtimev1.FreezeObservation{Pod: "web", Running: "node", Spared: true})},
+			lastPass(mover.Stopped),
+		},
+		"a volume keeps changing, and stops are limited": {
+			LiveExport{Home: at(fixed)[0], WithHome: at(mover.Restless), Hold: holdAll, Seen: frozen, Scoped: true}, lastPass(mover.Stopped),
+		},
+		"changes cannot be tracked, and stops are limited": {LiveExport{Home: at(mover.Untracked)[0], Scoped: true}, lastPass("")},
+		"there are no logs, and stops are limited": {
+			LiveExport{Home: Mover{Ordered: true, StepObservation: runtimev1.StepObservation{ID: "id", Silent: true}}, Hold: holdAll, Seen: frozen, Scoped: true},
+			lastPass(mover.Stopped),
 		},
 		"the home keeps changing": {
 			LiveExport{Home: at(mover.Restless)[0], Hold: holdPossible, Seen: frozen},

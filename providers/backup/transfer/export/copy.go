@@ -18,7 +18,11 @@ import (
 )
 
 // A copier runs the Copy step. It pauses the environment for as short a time as the stores allow.
-type copier struct{ writebundle.Writer }
+type copier struct {
+	writebundle.Writer
+	// scope limits the workloads that the pause may stop. It is nil if the pause may stop all of them.
+	scope *runtimev1.HoldScope
+}
 
 // step first copies the volumes of components ahead of the pause. It then copies the home and the services' volumes until their movers wait
 // for the pause, and copies the rest during the pause.
@@ -38,9 +42,7 @@ func (c copier) step(ctx context.Context) error {
 	c.notePause()
 	i := slices.IndexFunc(e.Stores, c.IsLiveHome)
 	if i < 0 {
-		e.Restarted = c.whyNotLive()
-		c.hold("")
-		return c.Next(ctx)
+		return c.copyPaused(ctx)
 	}
 	// Move the home to the front, because its mover determines when the pause begins.
 	home := e.Stores[i]
@@ -69,8 +71,24 @@ func (c copier) notePause() {
 		e.FrozenMilliseconds = max(e.FrozenMilliseconds, f.Milliseconds)
 	}
 	if hold := c.Task.Want().Hold; hold == nil || hold.Freeze != "" { // Otherwise all workloads are stopped, and Restarted has the reason.
-		e.Restarted = framework.CleanMessage(decide.Restarts(*seen, len(c.Claim.Spec.Services) > 0, inMemory(c.Writer, e.Stores).Spare...))
+		e.Restarted = framework.CleanMessage(decide.Restarts(*seen, len(c.Claim.Spec.Services) > 0))
 	}
+}
+
+// copyPaused continues an export that copies the whole home during the pause.
+func (c copier) copyPaused(ctx context.Context) error {
+	switch {
+	case c.scope == nil:
+		c.Export.Restarted = c.whyNotLive()
+		c.hold("")
+	case decide.NextStore(c.Export.Stores) != nil:
+		c.hold(runtimev1.FreezeAll)
+	case c.Task.Seen().Frozen(): // Only the thaw confirms that the freeze was not interrupted.
+		c.Task.Want().Hold = nil
+		c.Status.Wait("unfreezing the environment")
+		return nil
+	}
+	return c.Next(ctx)
 }
 
 func (c copier) whyNotLive() string {
@@ -94,14 +112,14 @@ func (c copier) hold(freeze runtimev1.Freeze) {
 	servers := inMemory(c.Writer, c.Export.Stores)
 	c.Task.Want().Hold = &runtimev1.Hold{
 		Limit: metav1.Duration{Duration: limit.Duration()}, Up: decide.ServersForDump(in, c.Export.Progress), Freeze: freeze,
-		Stop: servers.Stop, Spare: servers.Spare,
+		Stop: servers.Stop, Spare: servers.Spare, Scope: c.scope,
 	}
 	c.requestHooks()
 }
 
 // copyLive continues an export whose first store is the home, which is copied while in use.
 func (c copier) copyLive(ctx context.Context) error {
-	live := decide.LiveExport{Home: c.Mover(c.Export.Stores[0]), Hold: c.Task.Want().Hold, Seen: *c.Task.Seen()}
+	live := decide.LiveExport{Home: c.Mover(c.Export.Stores[0]), Hold: c.Task.Want().Hold, Seen: *c.Task.Seen(), Scoped: c.scope != nil}
 	for _, s := range c.Export.Stores[1:] {
 		if s.WithHome {
 			live.WithHome = append(live.WithHome, c.Mover(s))

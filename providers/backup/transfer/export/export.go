@@ -31,7 +31,7 @@ type export struct {
 func newExport(p *reconciliation.Platform, owner *v1alpha1.TenantExport, e *v1alpha1.EnvironmentExport) export {
 	r := p.Start(owner, v1alpha1.TenantExportKind, runtimev1.ClaimReference{Namespace: owner.Namespace, Name: e.Name}, &e.Progress)
 	w := writebundle.Writer{Run: r, Export: e, Mode: writebundle.Full}
-	if e.Attempts == 1 { // Only the first attempt is incremental. Later attempts stop the workloads and copy everything.
+	if e.Attempts == 1 { // Only the first attempt is incremental. Later attempts copy everything during the pause.
 		w.Mode = writebundle.Incremental
 	}
 	if keep := owner.Spec.KeepFor; keep != "" {
@@ -52,14 +52,20 @@ func (x export) step(ctx context.Context) error {
 		x.Task.AwaitInventory()
 		return nil
 	case decide.Prepare:
+		if x.checksOnly() {
+			return x.check(ctx)
+		}
 		return x.prepare(ctx)
 	case decide.Plan:
-		x.plan(ctx)
-		return nil
+		return x.plan(ctx)
 	case decide.Copy:
-		return copier{x.Writer}.step(ctx)
+		scope, err := x.scope(ctx)
+		if err != nil {
+			return err
+		}
+		return copier{Writer: x.Writer, scope: scope}.step(ctx)
 	case decide.Resume:
-		return copier{x.Writer}.resume(ctx)
+		return copier{Writer: x.Writer}.resume(ctx)
 	default:
 		return x.Verify(ctx)
 	}
@@ -77,7 +83,7 @@ func (x export) observe(ctx context.Context) error {
 		return err
 	}
 	err := x.ReadTask(ctx)
-	if x.Task != nil && x.Task.Want().Hold == nil && ptr.Deref(x.Task.Want().Step, runtimev1.Step{}).Limit != nil {
+	if x.Task != nil && x.Task.Want().Hold == nil && ptr.Deref(x.Task.Want().Step, runtimev1.Step{}).Limit != nil && x.pauseMayHelp(err) {
 		return x.RetryInFull(err) // The node of a volume that is in use may have no room for another pod.
 	}
 	return err
@@ -169,18 +175,34 @@ func (x export) prepare(ctx context.Context) error {
 		}
 	}
 	_, err := x.Task.Prepare(ctx, jobs, func(s runtimev1.FoundStore, err error) bool {
+		if failure.Reason(err) == mover.DumpInexact {
+			return x.avoidInexactDump(s, err)
+		}
 		return decide.LeaveOut(x.Status.Progress, s, err.Error())
 	})
 	return err
 }
 
-func (x export) plan(ctx context.Context) {
-	planned := decide.ExportDump(x.Inventory(), x.Export.NotIncluded, x.owner.Spec.Files)
+// avoidInexactDump copies a server's files instead of a dump that would lose data. It reports whether the status has changed.
+func (x export) avoidInexactDump(s runtimev1.FoundStore, cause error) bool {
+	if !decide.FilesSuffice(x.Inventory(), s) {
+		return x.Status.Note("%v, but the database cannot be copied as files", cause)
+	}
+	return !x.owner.Spec.Files && decide.LeaveOutInexact(x.Status.Progress, s, cause.Error())
+}
+
+func (x export) plan(ctx context.Context) error {
+	scope, err := x.scope(ctx)
+	if err != nil {
+		return err
+	}
+	planned := decide.ExportDump(x.Inventory(), x.Export.NotIncluded, x.owner.Spec.Files).WithoutUnmountable(x.Inventory(), scope)
 	if slices.ContainsFunc(planned.Stores, x.IsLiveHome) {
 		planned.Stores = decide.ChooseWithHome(x.Inventory(), planned.Stores)
 	}
 	planned.NotIncluded = append(planned.NotIncluded, inMemory(x.Writer, planned.Stores).NotIncluded...)
 	x.Plan(ctx, x.owner.Name, planned)
+	return nil
 }
 
 // retryWithoutFailedDump turns a failed dump into another attempt without that dump, so that the rest of the environment is saved.

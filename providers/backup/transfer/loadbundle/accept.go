@@ -11,7 +11,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
@@ -131,12 +130,10 @@ func Accept(ctx context.Context, r *reconciliation.Run, from *Source) error {
 		switch target, ok := targets.Of(catalog.StoreOf(a)); {
 		case a.Kind == catalog.SecretsKind:
 		case !ok:
-			status.NotIncluded = append(status.NotIncluded, runtimev1.Omission{
-				Name: target.Describe(), Reason: datagaps.NoSuchStore, Message: "the service with that name now has the volume of another dump, and gets that dump",
-			})
+			status.NotIncluded = append(status.NotIncluded, displaced(from.Manifest, target, r.Claim.Spec))
 		default:
 			status.Stores = append(status.Stores, v1alpha1.StoreProgress{
-				StoreReference: target, State: v1alpha1.StoreWaiting, Size: a.Size, WholeDataSize: loadedSize(a),
+				StoreReference: target, State: v1alpha1.StoreWaiting, Size: a.Size, WholeDataSize: loadedSize(a), DiskBytes: a.DiskBytes, Inodes: a.Inodes,
 			})
 		}
 	}
@@ -186,6 +183,10 @@ func noteLimits(r *reconciliation.Run, m bundle.Manifest) {
 			r.Status.Note("the bundle has no data of %s, which was lost or being deleted at the time of the backup; an earlier export may have the data", o.Name)
 		case string(steading.ReasonRestoreUnfinished):
 			r.Status.Note("the bundle's data may be incomplete, since %s", o.Message)
+		case v1alpha1.OmissionFilesChanged:
+			r.Status.Note("the backup has no %s, since files changed while they were copied", o.Name)
+		case decide.VolumeInUse:
+			r.Status.Note("the bundle has no data of %s, which was in use at the time of the backup", o.Name)
 		case decide.KeysInMemory:
 			r.Status.Note("the %s may be missing, since the backup has no dump of that server", o.Name)
 		case string(steading.ReasonHookFailed):

@@ -100,7 +100,7 @@ func (l Loader) hasFailed(c decide.StoreCheck) bool {
 // noteFailedCheck records that a server does not work with its restored files.
 func (l Loader) noteFailedCheck(c decide.StoreCheck, cause error) {
 	store := c.Store.StoreReference
-	message := "the files were restored, but the server does not work with them: " + cause.Error()
+	message := datagaps.FailedCheckNote(cause)
 	l.Status.FailedChecks = append(l.Status.FailedChecks, v1alpha1.FailedCheck{StoreReference: store, Message: message, Settings: datagaps.Settings(l.Claim.Spec, store)})
 	l.Status.Note("%s", message)
 }

@@ -9,12 +9,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/names"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/internal/datastores"
 )
 
 // SpecOf returns the spec that the environment had when a bundle was written.
@@ -49,12 +46,6 @@ func homeFits(a bundle.Artifact, then, now steading.EnvironmentSpec) error {
 		return failure.New(failure.ClaimDiffers, "the home in the bundle was created with %s, and %s would not find its files: set spec.runtime.image as it was at the time of the backup",
 			cmp.Or(was.Image, "the default image"), cmp.Or(is.Image, "the default image"))
 	}
-	// Reject only a home that is smaller than it was at backup time. Some storage classes let a volume hold more than its nominal size, so
-	// the data may exceed the size of an unchanged home.
-	if size := homeSize(is); size < homeSize(was) && size < wholeSize(a) {
-		return failure.New(failure.ClaimDiffers, "the home in the bundle needs %s, but this environment's home holds only %s: raise spec.runtime.home.size",
-			catalog.Size(wholeSize(a)), catalog.Size(size))
-	}
 	return nil
 }
 
@@ -66,22 +57,4 @@ func chartFits(a bundle.Artifact, now steading.EnvironmentSpec) error {
 		}
 	}
 	return nil
-}
-
-// volumeFits rejects a volume that is too small for its files. A volume that has not shrunk always passes.
-func volumeFits(a bundle.Artifact, found runtimev1.FoundStore) error {
-	if a.Kind == datastores.Volume && found.Capacity < a.Capacity && found.Capacity < wholeSize(a) {
-		return failure.New(failure.ClaimDiffers, "%s has %s of data in the bundle, but its PersistentVolumeClaim %s holds only %s: enlarge the volume",
-			found.Describe(), catalog.Size(wholeSize(a)), found.VolumeClaim, catalog.Size(found.Capacity))
-	}
-	return nil
-}
-
-func wholeSize(a bundle.Artifact) int64 { return cmp.Or(a.WholeDataSize, a.DataSize) }
-
-func homeSize(r steading.Runtime) int64 {
-	if r.Home == nil || r.Home.Size == nil {
-		return 2 << 30
-	}
-	return r.Home.Size.Value()
 }

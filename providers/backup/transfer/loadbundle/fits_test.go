@@ -24,7 +24,7 @@ func TestBundleIsCheckedAgainstTheClaim(t *testing.T) {
 		roomy: "<nil>",
 		roomy + ", components: [{name: db, chart: mirror/postgres}]": "<nil>",
 		roomy + ", components: [{name: db, chart: mariadb}]":         "use the same chart",
-		`runtime: {image: "node:22"}`:                                "needs 3.0Gi, but this environment's home holds only 2.0Gi",
+		`runtime: {image: "node:22"}`:                                "<nil>",
 		"version: v1":                                                "set spec.runtime.image",
 	} {
 		var spec steading.EnvironmentSpec

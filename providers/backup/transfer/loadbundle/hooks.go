@@ -82,7 +82,7 @@ func (l Loader) variables(m bundle.Manifest, of string) []string {
 		}
 	}
 	kind := "clone"
-	if l.InPlace && (!l.Refresh || l.isOwn(m)) { // A hook that masks the data of clones must also mask a refresh.
+	if l.InPlace && (!l.Refresh || l.isOwn(m)) || l.isMove(m) { // A hook that masks the data of clones must mask a refresh, but not a move.
 		kind = "restore"
 	}
 	return slices.Concat(

@@ -55,15 +55,26 @@ func (l Loader) Begin(ctx context.Context) error {
 		s.Errors = ""
 	}
 	l.forgetFailedChecks()
-	return l.BeginAttempt(ctx, expected)
+	retained, err := l.retainedVolumes(ctx)
+	if err != nil {
+		return err
+	}
+	return l.BeginAttempt(ctx, l.ForTask(expected, nil), retained...)
 }
 
 // Sort orders the stores, and omits those that the environment does not have. It must be called before each of the later steps.
-func (l Loader) Sort() error {
+func (l Loader) Sort(ctx context.Context) error {
+	receivers, err := l.skipUnneeded(ctx)
+	if err != nil {
+		return err
+	}
 	if err := l.keepsApplicationsWhole(); err != nil {
 		return err
 	}
 	sorted, omitted := decide.LoadOrder(l.Inventory(), l.Status.Stores)
+	for i := range omitted {
+		omitted[i].Receiver = receivers[omitted[i].Name]
+	}
 	var outside []runtimev1.Omission
 	if !l.ExternalBuckets || l.rehearsal() {
 		sorted, outside = decide.WithoutExternalBuckets(l.Inventory(), sorted)
@@ -120,10 +131,12 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	if err := cmp.Or(l.ownsBuckets(b.Manifest), l.hooksFit(), l.keepsHooks(b.Manifest)); err != nil {
 		return err
 	}
+	if err := cmp.Or(l.skipUnchangedHome(b.Manifest), l.noteBoundVolumes(b.Manifest), l.noteMissingData(b.Manifest), l.noteKeptData(b.Manifest)); err != nil {
+		return err
+	}
 	if passed, err := l.prepareRefresh(ctx, b); !passed {
 		return err
 	}
-	l.noteKeptData(b.Manifest)
 	noteAddress(l.Status.Progress, b.URL, in.URL)
 	var jobs []reconciliation.Job
 	// A clone that only reads the bucket skips this test. Its first download tests the bucket, and a failure there causes no downtime.
@@ -137,15 +150,8 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 			jobs = append(jobs, l.fetching(ctx, mover.Fit, found, "inspecting the dump of "+s.Describe()))
 		}
 	}
-	if passed, err := l.Task.Prepare(ctx, jobs, nil); !passed {
+	if passed, err := l.runPreparation(ctx, jobs); !passed {
 		return err
-	}
-	for _, a := range b.Artifacts {
-		if store := catalog.StoreOf(a); decide.Includes(l.Status.Stores, store) {
-			if err := volumeFits(a, *in.Find(store)); err != nil {
-				return err
-			}
-		}
 	}
 	if !l.InPlace {
 		return nil
@@ -179,18 +185,25 @@ func (l Loader) Load(ctx context.Context) error {
 }
 
 // restoring returns the description of the job that restores a store.
-func restoring(s *v1alpha1.StoreProgress) string {
-	if s.Emptied {
+func (l Loader) restoring(s *v1alpha1.StoreProgress) string {
+	switch {
+	case l.refreshesHome(s.StoreReference):
+		return "restoring the VOLUMEs of the services' images"
+	case s.Emptied:
 		return "restoring " + s.Describe() + " afresh"
+	default:
+		return "restoring " + s.Describe()
 	}
-	return "restoring " + s.Describe()
 }
 
 func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *runtimev1.FoundStore, beside bool) error {
-	doing := restoring(s)
+	doing := l.restoring(s)
 	job := l.fetching(ctx, mover.Restore, found, doing)
 	job.Beside = beside
 	job.Total = s.WholeDataSize
+	if s.Kind == datastores.Volume && !l.refreshesHome(s.StoreReference) {
+		job.Needs = leastNeeded(*s)
+	}
 	l.pauseFor(*found)
 	report, err := l.Task.Take(ctx, job)
 	s.DataSize = report.DataSize
@@ -215,7 +228,7 @@ func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *r
 	case err != nil && refused && !report.Changed && !s.Emptied && l.Status.Attempts == 1:
 		s.State = v1alpha1.StoreWaiting // The store's data is unchanged.
 	}
-	return err
+	return l.withSizeAdvice(err, *s, report)
 }
 
 func (l Loader) pauseFor(next runtimev1.FoundStore) {
@@ -229,7 +242,16 @@ func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtim
 		if err != nil {
 			return err
 		}
+		if l.refreshesHome(store.StoreReference) {
+			o.Folders, err = l.refreshedFolders(b.Manifest)
+			if len(o.Folders) == 0 { // An order without directories would replace the whole home.
+				return cmp.Or(err, failure.New(failure.ClaimDiffers, "the environment's services have changed during the refresh: run it again"))
+			}
+		}
 		source, err := l.sourceOf(b.Manifest, store.StoreReference)
+		if synced, folders := syncedFolders(b.Manifest, l.Claim.Spec); source == decide.MountsStore && len(folders) > 0 {
+			source, o.Folders = synced, folders
+		}
 		for _, a := range b.Artifacts {
 			if catalog.StoreOf(a) == source && err == nil {
 				return Download(ctx, l.Run, b, a, o)
@@ -256,11 +278,15 @@ func (l Loader) omitForeignDump(ctx context.Context, store runtimev1.StoreRefere
 	if err != nil || source.Kind == store.Kind {
 		return false
 	}
-	l.Status.Stores = slices.DeleteFunc(l.Status.Stores, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == store })
-	l.Status.NotIncluded = append(l.Status.NotIncluded, runtimev1.Omission{
-		Name: store.Describe(), Reason: datagaps.DumpDoesNotFit,
+	o := runtimev1.Omission{
+		Name: store.Describe(), Reason: datagaps.DumpDoesNotFit, Receiver: datagaps.OwnerOf(l.Claim.Spec, store),
 		Message: "the server cannot read the format of the " + source.Kind + " dump, so its keys are unchanged. Use the image that the backup had",
-	})
+	}
+	if l.isCopy() && decide.WithoutVolume(*l.Inventory().Find(store)) {
+		o.Reason = datagaps.NotNeeded
+	}
+	l.skip(store)
+	l.omit(o)
 	return true
 }
 

@@ -1,12 +1,10 @@
 package loadbundle
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/datagaps"
@@ -38,19 +36,21 @@ func (l Loader) prepareRefresh(ctx context.Context, b *bundle.Bundle) (bool, err
 
 // noteKeptData records the data in the restore's scope that a refresh does not replace. A refresh from a safety copy omits nothing, because
 // it only undoes another refresh.
-func (l Loader) noteKeptData(m bundle.Manifest) {
-	if !l.Refresh || m.IsSafetyCopy() && l.isOwn(m) || cmp.Or(l.Scope.Component, names.RuntimeContainer) != names.RuntimeContainer {
-		return
+func (l Loader) noteKeptData(m bundle.Manifest) error {
+	saved, err := SpecOf(m)
+	if err != nil || !l.Refresh || m.IsSafetyCopy() && l.isOwn(m) {
+		return err
 	}
 	for _, kept := range refresh.KeptData(l.Claim.Spec, l.Inventory().ImageVolumes, l.Status.Stores) {
-		o := runtimev1.Omission{
-			Name: datagaps.DataOf(kept.Service, kept.Path), Reason: datagaps.KeptOnHome,
-			Message: "it is on the home or in the synced directory, which a refresh keeps. Mount a volume there in both environments",
-		}
-		if cmp.Or(l.Scope.Service, kept.Service) == kept.Service && !slices.Contains(l.Status.NotIncluded, o) {
-			l.Status.NotIncluded = append(l.Status.NotIncluded, o)
+		inBackup := slices.ContainsFunc(saved.Containers(), func(c steading.Container) bool { return c.Name == kept.Service })
+		if inBackup && l.includesService(kept.Service) {
+			l.omit(runtimev1.Omission{
+				Name: datagaps.DataOf(kept.Service, kept.Path), Reason: datagaps.KeptOnHome, Receiver: kept.Service,
+				Message: "it is on the home or in the synced directory, which a refresh keeps. Mount a volume there in both environments",
+			})
 		}
 	}
+	return nil
 }
 
 // keepsHooks rejects another environment's data if an afterRestore hook of an unfinished refresh was removed from the claim. That hook may
@@ -77,7 +77,7 @@ func (l Loader) resetOneOffs(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	var jobs []reconciliation.Job
-	for _, name := range refresh.OneOffs(l.Runtime.Spec.ForProvider.Workspace.Containers(), l.Status.Stores) {
+	for _, name := range refresh.OneOffs(l.Runtime.Spec.ForProvider.Workspace.Containers(), l.Status.Stores, l.ImageVolumes()) {
 		jobs = append(jobs, reconciliation.Job{
 			Action: mover.Empty, Store: home, Folder: service.KeptFolder(name, service.OnceFolder), Doing: "resetting the one-off service " + name,
 		})

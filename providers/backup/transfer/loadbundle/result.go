@@ -8,6 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/datagaps"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
@@ -40,5 +41,8 @@ func (l Loader) finish(asOf string) {
 		}
 	}
 	reason, message := datagaps.Result(fmt.Sprintf("restored from environment %s in backup %s%s", environment, export, asOf), *status.Progress)
+	if !l.isCopy() && len(status.NotIncluded) > 0 {
+		reason = steading.ReasonPartiallyRestored
+	}
 	status.Finish(v1alpha1.Complete, reason, message)
 }

@@ -22,7 +22,7 @@ func ignoredSnapshots(m bundle.Manifest, wanted []bundle.Artifact, spec steading
 		hadOnlySnapshot := func(earlier keyFiles) bool { return earlier.volume == now.volume && earlier.known && !earlier.appends }
 		if now.appends && hasStore(wanted, now.volume) && slices.ContainsFunc(before, hadOnlySnapshot) {
 			omitted = append(omitted, runtimev1.Omission{
-				Name: datagaps.DataOf(now.container, now.dir), Reason: datagaps.SnapshotIgnored,
+				Name: datagaps.DataOf(now.container, now.dir), Reason: datagaps.SnapshotIgnored, Receiver: now.container,
 				Message: "the backup has only a snapshot, which the server ignores because it now has an append-only file. " +
 					"Turn off appendonly and load the data again, or use a backup that has a dump",
 			})

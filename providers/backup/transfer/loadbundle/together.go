@@ -44,7 +44,7 @@ func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress)
 // hasStepOf reports whether the Task's main step restores one of these data stores. If so, the remaining stores are restored concurrently
 // with that step. The Task delays its main step until the workloads have stopped.
 func (l Loader) hasStepOf(all []*v1alpha1.StoreProgress) bool {
-	return slices.ContainsFunc(all, func(s *v1alpha1.StoreProgress) bool { return l.Task.IsStep(restoring(s)) })
+	return slices.ContainsFunc(all, func(s *v1alpha1.StoreProgress) bool { return l.Task.IsStep(l.restoring(s)) })
 }
 
 func isWaiting(s *v1alpha1.StoreProgress) bool { return s.State == v1alpha1.StoreWaiting }

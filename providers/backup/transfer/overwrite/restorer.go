@@ -48,10 +48,11 @@ func (d *Restorer) Begin(ctx context.Context) error {
 // Step runs the next step of [decide.Overwrite].
 func (d *Restorer) Step(ctx context.Context) error {
 	loader := d.loader()
-	if err := loader.Sort(); err != nil {
+	if err := loader.Sort(ctx); err != nil {
 		return err
 	}
 	d.noteSafetyCopy()
+	d.Task.Extent = d.extent()
 	atRisk := d.atRisk()
 	loader.Saved = atRisk.Stores
 	atRisk, err := d.withoutUnmasked(atRisk)
@@ -93,10 +94,13 @@ func (d *Restorer) loader() loadbundle.Loader {
 	}
 }
 
+// Inventory returns the Task's inventory as the restore uses it.
+func (d *Restorer) Inventory() decide.Inventory { return d.loader().Inventory() }
+
 // atRisk returns the data stores that the safety copy must contain.
 func (d *Restorer) atRisk() decide.Dump {
 	if d.InPlace {
-		return decide.SafetyDump(d.Inventory(), d.Status.Stores)
+		return decide.SafetyDump(d.affected(), d.Status.Stores)
 	}
 	return decide.BucketsDump(d.Inventory(), d.Status.Stores)
 }

@@ -47,7 +47,7 @@ func (d *Restorer) overwritten() *runtimev1.UnfinishedRestore {
 	id := fmt.Sprintf("%s%.4x", runtimev1.UnfinishedRestorePrefix, sha256.Sum256([]byte(d.Status.Task)))
 	r := &runtimev1.UnfinishedRestore{ID: id, Export: export, SafetyExport: d.SafetyExport, Stores: stores}
 	if d.Refresh {
-		r.Stores = append(r.Stores, d.volumesOf(stores)...)
+		r.Stores = slices.Concat(d.loader().ForTask(stores, d.loader().ImageVolumes()), d.volumesOf(stores))
 		r.Refresh = &runtimev1.UnfinishedRefresh{Source: source, Hooks: d.afterRestoreHooks()}
 	}
 	return r

@@ -19,8 +19,9 @@ import (
 
 const listing = "listing volumes and databases"
 
-// BeginAttempt creates the Task, or reuses an unused Task that a crash has left behind. expected lists the stores that a restore will fill.
-func (r *Run) BeginAttempt(ctx context.Context, expected []runtimev1.StoreReference) error {
+// BeginAttempt creates the Task, or reuses an unused Task that a crash has left behind. expected lists the stores that a restore will fill,
+// and retained lists the volumes that the Task creates for it.
+func (r *Run) BeginAttempt(ctx context.Context, expected []runtimev1.StoreReference, retained ...runtimev1.RetainedVolume) error {
 	if err := r.Catalog.CheckPublic(); err != nil && r.Runtime.Spec.ForProvider.Context != steading.PlatformContext {
 		return failure.New(steading.ReasonNoDestination, "the environment runs on another cluster, but %v", err)
 	}
@@ -30,6 +31,7 @@ func (r *Run) BeginAttempt(ctx context.Context, expected []runtimev1.StoreRefere
 		return err
 	}
 	task := r.newTask(expected)
+	task.Spec.ForProvider.Retained = retained
 	err := r.Client.Create(ctx, task)
 	if kerrors.IsAlreadyExists(err) {
 		err = r.Uncached.Get(ctx, r.Key(), task)

@@ -29,10 +29,15 @@ func (p *Platform) Environments(ctx context.Context, request client.Object) ([]s
 }
 
 // ReadRehearsal sets Rehearsal if the environment is the scratch environment of its tenant's schedule.
-func (r *Run) ReadRehearsal(ctx context.Context) error {
-	schedule, err := r.readSchedule(ctx, r.Environment.Namespace)
-	r.Rehearsal = schedule.IsScratch(r.Environment.Name)
+func (r *Run) ReadRehearsal(ctx context.Context) (err error) {
+	r.Rehearsal, err = r.IsScratch(ctx, r.Environment.Namespace, r.Environment.Name)
 	return err
+}
+
+// IsScratch reports whether an environment is the scratch environment of its tenant's schedule.
+func (p *Platform) IsScratch(ctx context.Context, namespace, name string) (bool, error) {
+	schedule, err := p.readSchedule(ctx, namespace)
+	return schedule.IsScratch(name), err
 }
 
 // readSchedule returns the observed status of the tenant's BackupSchedule, or the zero value if the tenant has none.

@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/volumearchive"
 )
 
 // A Job describes one run of the mover in a pod. The Task API calls it a step.
@@ -30,6 +31,8 @@ type Job struct {
 	Doing string
 	// Total is the number of bytes that the job loads, for its progress. It is zero if only the mover can determine it.
 	Total int64
+	// Needs is the least space that the volume must have for the job.
+	Needs volumearchive.Footprint
 	// Beside runs the job concurrently with the Task's main step.
 	Beside bool
 	// Sign adds presigned URLs to the order, and may add entries to the order's Secret. It is nil for a job that does not access the
@@ -102,12 +105,12 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 }
 
 // Prepare runs the jobs that need no pause, in order, and reports whether all are done. The job from [Run.TryBucket], if any, must come
-// first. If excuse is not nil, it is called for each server that fails, and reports whether the failure is new. After a new failure,
+// first. If excuse is not nil, it is called for each server that fails or has no exact dump, and reports whether the failure is new. After a new failure,
 // Prepare returns, so that the failure is written to the status before the next job starts.
 func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.FoundStore, error) bool) (bool, error) {
 	for _, j := range t.Remaining(jobs) {
 		switch report, err := t.Take(ctx, j); {
-		case excuse != nil && j.Store != nil && failure.OfServer(err):
+		case excuse != nil && j.Store != nil && (failure.OfServer(err) || report.Reason == mover.DumpInexact):
 			if excuse(*j.Store, err) {
 				return false, nil
 			}

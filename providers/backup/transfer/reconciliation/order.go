@@ -44,7 +44,7 @@ func (t *Task) Order(ctx context.Context, j Job) error {
 
 // orderData returns the entries of an order's Secret.
 func (t *Task) orderData(j Job) (map[string][]byte, error) {
-	order := mover.Order{Action: j.Action}
+	order := mover.Order{Action: j.Action, Needs: j.Needs}
 	if s := j.Store; s != nil {
 		order.Store = datastores.Store(s.Declaration)
 		order.Host = s.Host

@@ -16,6 +16,7 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/internal/precedence"
 )
@@ -35,6 +36,8 @@ type Task struct {
 	before *runtimev1.Task
 	// JobLimit is the time limit for a job that starts before the hold.
 	JobLimit time.Duration
+	// Extent limits the hold that Close requests.
+	Extent decide.Extent
 	// Taken is the store of the last job passed to Take, if that job has one.
 	Taken *runtimev1.FoundStore
 
@@ -62,9 +65,11 @@ func (t *Task) Failure() string {
 // AwaitInventory implements the List step.
 func (t *Task) AwaitInventory() { t.status.Wait(cmp.Or(t.Message(), listing)) }
 
-// Close stops all workloads except the given ones, and closes the environment's URLs, as a restore requires.
+// Close stops the workloads in the Task's extent except the given ones, and closes the environment's URLs, as a restore requires.
 func (t *Task) Close(up []string) {
-	t.Want().Hold = &runtimev1.Hold{Limit: metav1.Duration{Duration: t.catalog.Config.MaxRestore.Duration()}, Up: up, Closed: true}
+	t.Want().Hold = &runtimev1.Hold{
+		Limit: metav1.Duration{Duration: t.catalog.Config.MaxRestore.Duration()}, Up: up, Closed: true, Scope: t.Extent.Scope, Freeze: t.Extent.Freeze,
+	}
 }
 
 // Owner returns an owner reference that causes an object to be deleted with the Task.

@@ -1,7 +1,6 @@
 package refresh
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -10,6 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/databases"
 	"github.com/steading-dev/steading/internal/databases/serverconfig"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 )
 
 // KeptData returns the containers' data directories that a refresh does not replace, because they are on the home or in the synced
@@ -32,36 +32,32 @@ func KeptData(spec steading.EnvironmentSpec, onHome []runtimev1.ImageVolume, res
 	return kept
 }
 
-// keptDirs returns the data directories of a container that a refresh does not replace. onHome lists its image's VOLUMEs on the home. For
-// a known database, only the VOLUME with the database's files counts.
-func keptDirs(spec steading.EnvironmentSpec, c steading.Container, onHome []string) []string {
+// keptDirs returns the data directories of a container that a refresh does not replace. imageVolumes lists its image's VOLUMEs on the home,
+// which are replaced.
+func keptDirs(spec steading.EnvironmentSpec, c steading.Container, imageVolumes []string) []string {
 	data := databases.OfImage(c.Image).Data
+	hasReplacedMount := slices.ContainsFunc(c.Mounts, func(m steading.Mount) bool { return isReplaced(spec, m) })
 	switch {
-	case data == "" && c.ServesStore() && !slices.ContainsFunc(c.Mounts, func(m steading.Mount) bool { return isReplaced(spec, m) }):
-		return append(onHome, syncedDirs(c)...)
+	case data == "" && c.ServesStore() && !hasReplacedMount && len(imageVolumes) == 0:
+		return syncedDirs(c)
 	case data == "":
-		return onHome
+		return nil
 	case !c.ServesStore() && !serverconfig.OfService(c.Service).Server().Runs(): // The container only uses the image's client.
 		return nil
 	}
-	if i := slices.IndexFunc(onHome, func(dir string) bool { return serverconfig.Within(dir, data) }); i >= 0 {
-		return onHome[i : i+1]
+	mount := decide.DataMount(c)
+	holdsData := func(dir string) bool {
+		return serverconfig.Within(dir, data) || serverconfig.Within(data, dir) && len(dir) > len(mount.Path)
 	}
-	// The mount with the data is below the directory, as for PostgreSQL, or else it contains the directory.
-	mount := serverconfig.MountOf(c.Service, data)
-	if i := slices.IndexFunc(c.Mounts, func(m steading.Mount) bool { return serverconfig.Within(m.Path, data) }); i >= 0 && mount.Path != data {
-		mount = c.Mounts[i]
-	}
-	hiding := slices.IndexFunc(onHome, func(dir string) bool { return serverconfig.Within(data, dir) && len(dir) > len(mount.Path) })
 	switch {
-	case hiding >= 0:
-		return onHome[hiding : hiding+1]
-	case mount.Temporary, isReplaced(spec, mount):
+	case slices.ContainsFunc(imageVolumes, holdsData), mount.Temporary, isReplaced(spec, mount):
 		return nil
-	case mount.Path == "" && slices.ContainsFunc(c.Mounts, func(m steading.Mount) bool { return isReplaced(spec, m) }): // The image has moved its data.
+	case mount.Path != "":
+		return []string{mount.Path}
+	case c.IsRuntime() && !hasReplacedMount: // The VOLUMEs of the runtime's image are part of the home.
+		return []string{data}
+	default: // The image has moved its data, or the data is not on any volume.
 		return nil
-	default:
-		return []string{cmp.Or(mount.Path, data)}
 	}
 }
 

@@ -21,12 +21,19 @@ func volume(name string) runtimev1.StoreReference {
 	return runtimev1.StoreReference{Component: names.RuntimeContainer, Name: name, Kind: datastores.Volume}
 }
 
-// Keeps reports whether a refresh leaves a store unchanged. It keeps the home, and a volume that is synced in any of the specs.
+// Keeps reports whether a refresh leaves a store unchanged. It keeps the home except for its [ImageVolumes], and a volume that is synced in any of the specs. It also
+// keeps the volume of the writable bind mounts if one of the specs syncs those mounts instead.
 func Keeps(store runtimev1.StoreReference, specs ...steading.EnvironmentSpec) bool {
 	return store == Home || slices.ContainsFunc(specs, func(spec steading.EnvironmentSpec) bool {
 		synced := steading.SyncedVolume(spec.Volumes)
-		return synced != nil && store == volume(names.PodVolume(synced.Name))
+		return synced != nil && store == volume(names.PodVolume(synced.Name)) || SyncsInstead(spec, store)
 	})
+}
+
+// SyncsInstead reports whether a store is the volume of the writable bind mounts, and a spec has a synced directory in its place.
+func SyncsInstead(spec steading.EnvironmentSpec, store runtimev1.StoreReference) bool {
+	return store == volume(names.PodVolume(names.MountsVolume)) && steading.SyncedVolume(spec.Volumes) != nil &&
+		!slices.ContainsFunc(spec.Volumes, func(v steading.Volume) bool { return v.Name == names.MountsVolume })
 }
 
 func isOneOff(c steading.Container) bool {
@@ -35,12 +42,13 @@ func isOneOff(c steading.Container) bool {
 
 // OneOffs returns the names of the one-off services that must run again, because they or their dependencies use restored data. A service
 // cannot declare that it depends on a component, so the data of a component affects all one-off services.
-func OneOffs(all []steading.Container, restored []v1alpha1.StoreProgress) (again []string) {
+func OneOffs(all []steading.Container, restored []v1alpha1.StoreProgress, replaced []runtimev1.ImageVolume) (again []string) {
 	ofComponent := slices.ContainsFunc(restored, func(s v1alpha1.StoreProgress) bool { return s.Component != names.RuntimeContainer })
 	affected := map[string]bool{}
 	for range all { // No chain of dependencies is longer than the list.
 		for _, c := range all {
-			affected[c.Name] = ofComponent || uses(c, restored) || slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return affected[d.Service] })
+			hasData := uses(c, restored) || slices.ContainsFunc(replaced, func(v runtimev1.ImageVolume) bool { return v.Service == c.Name })
+			affected[c.Name] = ofComponent || hasData || slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return affected[d.Service] })
 		}
 	}
 	for _, c := range all {

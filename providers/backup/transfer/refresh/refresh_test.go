@@ -38,14 +38,14 @@ func TestRestoredStoresDetermineTheOneOffsAndTheKeptDatabases(t *testing.T) {
 		restored    runtimev1.StoreReference
 		again, kept string
 	}{
-		"Dump":              {dump("db"), "fixtures migrate", "onhome insync"},
-		"Files":             {volume(names.PodVolume("data")), "fixtures migrate", "onhome insync"},
-		"MountedVolume":     {volume(names.PodVolume("files")), "thumbnails", "onhome insync"},
-		"DumpWithoutVolume": {dump("insync"), "", "onhome"},
-		"Component":         {runtimev1.StoreReference{Component: "chart", Name: "data", Kind: datastores.Volume}, "fixtures migrate thumbnails install", "onhome insync"},
+		"Dump":              {dump("db"), "fixtures migrate", "insync"},
+		"Files":             {volume(names.PodVolume("data")), "fixtures migrate", "insync"},
+		"MountedVolume":     {volume(names.PodVolume("files")), "thumbnails", "insync"},
+		"DumpWithoutVolume": {dump("insync"), "", ""},
+		"Component":         {runtimev1.StoreReference{Component: "chart", Name: "data", Kind: datastores.Volume}, "fixtures migrate thumbnails install", "insync"},
 	} {
 		restored := []v1alpha1.StoreProgress{{StoreReference: tc.restored}}
-		if got := strings.Join(OneOffs(spec.Containers(), restored), " "); got != tc.again {
+		if got := strings.Join(OneOffs(spec.Containers(), restored, nil), " "); got != tc.again {
 			t.Errorf("%s: %q run again, want %q", name, got, tc.again)
 		}
 		var kept []string
@@ -58,20 +58,22 @@ func TestRestoredStoresDetermineTheOneOffsAndTheKeptDatabases(t *testing.T) {
 	}
 }
 
-func TestARefreshNamesTheImageVolumesWithData(t *testing.T) {
+func TestARefreshKeepsOnlyTheDatabasesInTheSyncedDirectory(t *testing.T) {
 	for service, tc := range map[string]struct{ onHome, want string }{
-		`image: rabbitmq`: {"/var/lib/rabbitmq", "/var/lib/rabbitmq"},
-		`image: rabbitmq, mounts: [{volume: data, path: /var/lib/rabbitmq/mnesia}]`: {"/var/lib/rabbitmq", ""},
-		`image: mongo, mounts: [{volume: data, path: /data}]`:                       {"/data/configdb /data/db", "/data/db"},
-		`image: mongo, mounts: [{volume: data, path: /data/db}]`:                    {"/data/configdb", ""},
-		`image: postgres, mounts: [{volume: data, path: /var/lib/postgresql}]`:      {"/var/lib/postgresql/data", "/var/lib/postgresql/data"},
-		`image: postgres, mounts: [{volume: data, path: /var/lib/postgresql/data}]`: {},
-		`image: postgres, command: [sleep, infinity]`:                               {"/var/lib/postgresql/data", ""},
-		`image: redis, mounts: [{temporary: true, path: /data}]`:                    {},
-		`image: wiki, mounts: [{volume: data, path: /config}]`:                      {"/pages /uploads", "/pages /uploads"},
+		`image: rabbitmq`: {"/var/lib/rabbitmq", ""},
+		`image: rabbitmq, mounts: [{volume: project, path: /var/lib/rabbitmq/mnesia}]`:                             {"/var/lib/rabbitmq", "/var/lib/rabbitmq/mnesia"},
+		`image: mongo, mounts: [{volume: project, path: /data}]`:                                                   {"/data/configdb /data/db", ""},
+		`image: mongo, mounts: [{volume: project, path: /data/db}]`:                                                {"/data/configdb", "/data/db"},
+		`image: mongo, mounts: [{volume: data, path: /data/db}]`:                                                   {"/data/configdb", ""},
+		`image: postgres, mounts: [{volume: project, path: /var/lib/postgresql}]`:                                  {"/var/lib/postgresql/data", ""},
+		`image: postgres, mounts: [{source: db, path: /var/lib/postgresql/data}]`:                                  {"", "/var/lib/postgresql/data"},
+		`image: postgres, command: [sleep, infinity], mounts: [{volume: project, path: /var/lib/postgresql/data}]`: {},
+		`image: redis, mounts: [{temporary: true, path: /data}]`:                                                   {},
+		`image: redis`: {},
+		`image: wiki, mounts: [{volume: data, path: /config}]`: {"/pages /uploads", ""},
 	} {
 		var spec steading.EnvironmentSpec
-		if err := yaml.UnmarshalStrict([]byte("services: [{name: a, "+service+"}]"), &spec); err != nil {
+		if err := yaml.UnmarshalStrict([]byte("volumes: [{name: project, synced: true}]\nservices: [{name: a, "+service+"}]"), &spec); err != nil {
 			t.Fatal(err)
 		}
 		onHome := []runtimev1.ImageVolume{{Service: "other", Path: "/other"}}

@@ -44,6 +44,9 @@ func (r inPlace) accept(ctx context.Context) error {
 	if from == nil {
 		return err
 	}
+	if err := checkAccess(ctx, r.Run, from.Manifest); err != nil {
+		return err
+	}
 	if service := r.owner.Spec.Service; service != "" {
 		noteSharedVolumes(r.Status, r.Claim.Spec, service, from.Wanted)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
@@ -18,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
 )
 
-// A pathRestore restores one file or folder. It creates no safety copy, and pauses the environment only if the volume cannot be used while
-// its workload runs.
+// A pathRestore restores one file or folder. It creates no safety copy, and stops a volume's users only if the volume cannot be used
+// while they run.
 type pathRestore struct {
 	*reconciliation.Run
 	spec v1alpha1.TenantRestoreSpec
@@ -53,6 +54,9 @@ func (r pathRestore) accept(ctx context.Context) error {
 	if err := loadbundle.Fits(m, []bundle.Artifact{{Component: found.Artifact.Component, Name: found.Artifact.Name}}, r.Claim.Spec); err != nil {
 		return err
 	}
+	if err := checkAccess(ctx, r.Run, m); err != nil {
+		return err
+	}
 	status := r.Status
 	status.Phase = v1alpha1.Running
 	status.Bundle = m.ID
@@ -81,6 +85,7 @@ func (r pathRestore) load(ctx context.Context) (err error) {
 	case volume == nil:
 		return failure.New(failure.ClaimDiffers, "the environment has no %s", s.Describe())
 	case !volume.Shared && !in.Stopped:
+		r.Task.Extent = decide.Extent{Scope: &runtimev1.HoldScope{Stoppable: volume.Users}}
 		r.Task.Close(decide.ServersForLoad(in, *volume, in.All(), r.Status.Stores))
 	}
 	r.Task.JobLimit = r.Catalog.Config.MaxRestore.Duration()

@@ -99,10 +99,10 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	return wanted, nil
 }
 
-// isSynced reports whether a mount refers to the project's folder.
+// isSynced reports whether a mount refers to the project's folder, or to the volume that replaces it without sync.
 func isSynced(spec steading.EnvironmentSpec, mount steading.Mount) bool {
 	synced := steading.SyncedVolume(spec.Volumes)
-	return synced != nil && synced.Name == mount.Volume
+	return synced != nil && synced.Name == mount.Volume || mount.Volume == names.MountsVolume
 }
 
 // holds reports whether an artifact is the volume of a mount.

@@ -3,6 +3,7 @@ package secrets
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -24,6 +25,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
+
+// reasonNotFound is the reason of the omission of an object that did not exist at the time of a backup.
+const reasonNotFound = "NotFound"
 
 // saved is a Secret or ConfigMap of the tenant's namespace, in a form that kubectl can apply.
 type saved = unstructured.Unstructured
@@ -74,6 +78,16 @@ func copyContent(to, from *saved) {
 	}
 }
 
+// describe returns an object's entry in the manifest.
+func describe(obj *saved) bundle.Object {
+	var keys []string
+	for _, field := range []string{"data", "binaryData"} {
+		entries, _ := obj.Object[field].(map[string]any)
+		keys = slices.AppendSeq(keys, maps.Keys(entries))
+	}
+	return bundle.NewObject(ensure.Describe(obj), keys)
+}
+
 // forNamed calls use for each of the Secrets and ConfigMaps. The provider has access to the tenant's Secrets only during the call.
 func forNamed(ctx context.Context, r *reconciliation.Run, all []*saved, use func(*saved) error) error {
 	if len(all) == 0 {
@@ -118,13 +132,13 @@ func saveNamed(ctx context.Context, r *reconciliation.Run, savedClaim *steading.
 	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}}
 	err := forNamed(ctx, r, slices.Concat(named(r.Claim), formerlyNamed(savedClaim, r.Claim)), func(obj *saved) error {
 		live := obj.DeepCopy()
-		err := r.Uncached.Get(ctx, client.ObjectKey{Namespace: r.Claim.Namespace, Name: obj.GetName()}, live)
-		if err != nil {
-			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: ensure.Describe(obj), Reason: "NotFound", Message: "the claim refers to this object, but it does not exist"})
+		if err := readOrCopy(ctx, r, live); err != nil {
+			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: ensure.Describe(obj), Reason: reasonNotFound, Message: "the claim refers to this object, but it does not exist"})
 			return client.IgnoreNotFound(err)
 		}
 		copyContent(obj, live)
 		list.Items = append(list.Items, *obj)
+		m.Objects = append(m.Objects, describe(obj))
 		return nil
 	})
 	if err != nil || len(list.Items) == 0 {
@@ -137,9 +151,9 @@ func saveNamed(ctx context.Context, r *reconciliation.Run, savedClaim *steading.
 	return put(ctx, r, m, catalog.ClaimSecrets, plain)
 }
 
-// CreateNamed creates the missing Secrets and ConfigMaps that the Environment refers to and the bundle contains. Existing objects are left
-// unchanged. If a member requested the restore, it creates only that member's personal objects, so that objects that an owner has deleted
-// stay deleted.
+// CreateNamed creates the missing Secrets and ConfigMaps that the Environment refers to and the bundle contains. An existing object only
+// gets the missing keys. If a member requested the restore, it writes only that member's personal objects, so that objects and keys that an
+// owner has deleted stay deleted.
 func CreateNamed(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle, from steading.BackupSource) error {
 	copies, err := readNamed(ctx, b)
 	if err != nil || len(copies) == 0 {
@@ -155,12 +169,36 @@ func CreateNamed(ctx context.Context, r *reconciliation.Run, b *bundle.Bundle, f
 			return withhold(ctx, r, obj)
 		}
 		copyContent(obj, &copies[i])
-		if err := r.Client.Create(ctx, obj); err != nil {
-			return client.IgnoreAlreadyExists(err)
+		switch err := r.Client.Create(ctx, obj); {
+		case kerrors.IsAlreadyExists(err):
+			return restoreKeys(ctx, r, &copies[i])
+		case err != nil:
+			return err
 		}
 		r.Status.Note("%s %s did not exist, and was created from the backup", obj.GetKind(), obj.GetName())
 		return nil
 	})
+}
+
+// RequireOmitted refuses a new environment that refers to a Secret or ConfigMap that the bundle omits, unless the object exists again.
+// Without the object, the pods that load the data could not start.
+func RequireOmitted(ctx context.Context, r *reconciliation.Run, m bundle.Manifest) error {
+	omitted := slices.DeleteFunc(named(r.Claim), func(obj *saved) bool {
+		return !slices.ContainsFunc(m.NotIncluded, func(o bundle.Omission) bool { return o.Name == ensure.Describe(obj) && o.Reason == reasonNotFound })
+	})
+	var missing []string
+	err := forNamed(ctx, r, omitted, func(obj *saved) error {
+		err := r.Uncached.Get(ctx, client.ObjectKey{Namespace: r.Claim.Namespace, Name: obj.GetName()}, obj.DeepCopy())
+		if kerrors.IsNotFound(err) {
+			missing = append(missing, ensure.Describe(obj))
+		}
+		return client.IgnoreNotFound(err)
+	})
+	if err != nil || len(missing) == 0 {
+		return err
+	}
+	return failure.New(failure.ClaimDiffers, "the claim refers to %s, which is neither in the backup nor in the tenant's namespace: create it, or use an earlier backup",
+		strings.Join(missing, " and "))
 }
 
 // readNamed returns a bundle's copies of the Secrets and ConfigMaps that its Environment referred to.

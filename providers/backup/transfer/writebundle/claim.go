@@ -64,8 +64,8 @@ var ofTools = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|` 
 	`(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh|crossplane\.io|steading\.dev)/`)
 
 // ofProject lists annotations that are retained even though they match ofTools. They let the up command recognize a deleted environment
-// that is restored, and preserve its git-ignored files.
-var ofProject = []string{names.AnnotationProject, names.AnnotationSendIgnored}
+// that is restored, preserve its git-ignored files, and keep a default access from counting as the user's choice.
+var ofProject = []string{names.AnnotationProject, names.AnnotationSendIgnored, names.AnnotationDefaultAccess}
 
 // ownMetadata returns a claim's name, and the labels and annotations that its owner has given it.
 func ownMetadata(claim metav1.ObjectMeta) metav1.ObjectMeta {

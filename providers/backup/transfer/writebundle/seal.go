@@ -9,7 +9,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/urlaccess"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
@@ -26,7 +28,8 @@ func (w Writer) seal(ctx context.Context) error {
 			Kind: s.Kind, Component: s.Component, Name: s.Name, Path: pathOf(s),
 			Chart: found.Chart, ChartVersion: found.ChartVersion, Image: found.Image, Capacity: found.Capacity,
 			Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256, Amended: s.Amended, WholeDataSize: s.WholeDataSize,
-			PatchedSHA256: s.PatchedSHA256,
+			PatchedSHA256: s.PatchedSHA256, DiskBytes: s.DiskBytes, Inodes: s.Inodes,
+			Retained: slices.ContainsFunc(w.Claim.Status.KeptVolumes, func(v steading.KeptVolume) bool { return v.Name == found.VolumeClaim && !v.InUse }),
 		}
 		if err := addLayers(ctx, w.Catalog, s, &a); err != nil {
 			return w.RetryInFull(err)
@@ -35,6 +38,9 @@ func (w Writer) seal(ctx context.Context) error {
 	}
 	claim, err := w.claimToSave(ctx, &m)
 	if err != nil {
+		return err
+	}
+	if err := w.markMove(&m); err != nil {
 		return err
 	}
 	m.Programs = versioncheck.Of(claim)
@@ -65,6 +71,7 @@ func (w Writer) manifest() bundle.Manifest {
 	}}
 	w.Catalog.MarkUnrequested(&m, w.Runtime.Spec.ForProvider.Identity.UID)
 	m.URL = w.Inventory().URL
+	m.Access = string(urlaccess.Current(w.Claim, urlaccess.PolicyOf(w.Catalog.TenantSpec)).Access)
 	m.ExternalBuckets = decide.ExternalBuckets(w.Inventory())
 	if own := w.Catalog.OwnKeys(); own != nil {
 		m.Private = true
@@ -76,12 +83,27 @@ func (w Writer) manifest() bundle.Manifest {
 	for _, o := range e.NotIncluded {
 		m.NotIncluded = append(m.NotIncluded, bundle.Omission(o))
 	}
+	w.omitUnfinishedRestore(&m)
+	return m
+}
+
+func (w Writer) omitUnfinishedRestore(m *bundle.Manifest) {
 	if r := w.Inventory().UnfinishedRestore; r != nil {
 		m.NotIncluded = append(m.NotIncluded, bundle.Omission{
 			Name: "consistent data", Reason: string(steading.ReasonRestoreUnfinished), Message: "the restore of backup " + r.Export + " had not finished",
 		})
 	}
-	return m
+}
+
+// OmissionsOfClaim returns the omissions that the state of the Environment adds to a bundle when it is sealed.
+func (w Writer) OmissionsOfClaim(ctx context.Context) (all []runtimev1.Omission, _ error) {
+	var m bundle.Manifest
+	w.omitUnfinishedRestore(&m)
+	_, err := w.claimToSave(ctx, &m)
+	for _, o := range m.NotIncluded {
+		all = append(all, runtimev1.Omission(o))
+	}
+	return all, err
 }
 
 // Verify completes the export once its bundle has been read back. A damaged bundle is deleted, so that it is not mistaken for the newest

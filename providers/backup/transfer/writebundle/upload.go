@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/internal/move"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/reconciliation"
@@ -94,11 +95,14 @@ func (u upload) complete(ctx context.Context, key, id string, size int64, option
 // sign adds the presigned URLs and the recipients to the mover's order.
 func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]byte) (err error) {
 	store := u.Catalog.Bucket
-	if u.Mode == Incremental {
+	switch {
+	case u.Mode == Incremental:
 		o.Passes, err = u.passes(ctx, secret)
 		if err != nil {
 			return err
 		}
+	case u.store.Kind == datastores.Volume: // The mover then tolerates and reports the writes of a workload that keeps running.
+		o.Passes = &mover.Passes{}
 	}
 	if u.timing == withHomePod && !u.store.WithHome {
 		url, err := store.PresignGet(ctx, u.signalKey(), u.Task.URLTTL())
@@ -111,7 +115,7 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	if err != nil {
 		return err
 	}
-	if u.Mode == Safety && u.store.Kind == datastores.Volume {
+	if u.copiesExcluded() && u.store.Kind == datastores.Volume {
 		o.Store.Options = nil
 	}
 	room := u.Inventory().Find(u.store.StoreReference).Capacity
@@ -124,6 +128,10 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	o.Upload, err = store.PresignParts(ctx, u.key(), id, room, u.Task.URLTTL())
 	return err
 }
+
+// copiesExcluded reports whether the bundle includes the files that a volume's option exclude matches. A restore and a move both remove
+// those files afterwards.
+func (u upload) copiesExcluded() bool { return u.Mode == Safety || move.RecordOf(u.Owner) != nil }
 
 // passes returns the mover's settings for a store that may be in use, or that has an earlier copy.
 func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Passes, error) {

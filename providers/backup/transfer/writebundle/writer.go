@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/internal/diskspace"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
@@ -26,7 +27,7 @@ const uploadKey, indexUploadKey = "upload", "index-upload"
 type Mode int
 
 const (
-	// Full copies each data store in full, while it is not in use.
+	// Full copies each data store in full, during the pause.
 	Full Mode = iota
 	// Incremental copies volumes while they are in use, and stores only the changes since an earlier bundle.
 	Incremental
@@ -133,6 +134,15 @@ func (w Writer) copyStore(ctx context.Context, s *v1alpha1.StoreProgress) error 
 	s.PatchedSHA256 = report.Volume.PatchedSHA256
 	s.Amended = report.Volume.Amended
 	s.WholeDataSize = report.Volume.WholeDataSize
+	s.DiskBytes = report.Volume.Needs.Bytes
+	s.Inodes = report.Volume.Needs.Inodes
+	if w.Mode != Safety && report.FileSystemSize > 0 && s.DiskBytes > report.FileSystemSize {
+		w.Status.Note("the files of %s share blocks, and need more space than the volume has: before a restore, %s",
+			s.Describe(), decide.Enlarge(w.Claim.Spec, *w.Inventory().Find(s.StoreReference), diskspace.SizeFor(s.DiskBytes, s.Inodes)))
+	}
+	if in := w.Inventory(); report.Volume.FilesChanged && !in.Stopped {
+		w.Export.NotIncluded = append(w.Export.NotIncluded, decide.FilesChanged(*in.Find(s.StoreReference), *w.Task.Seen(), w.Tenant()))
+	}
 	if !report.Volume.Difference {
 		noteFullCopy(s, report)
 		if s.Ahead != nil {

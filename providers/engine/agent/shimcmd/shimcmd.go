@@ -60,7 +60,8 @@ func run(ctx context.Context, args []string) (int, error) {
 		if err != nil {
 			return 0, err
 		}
-		return process.Init(ctx, args[2:], timeout, os.Stdout, os.Stderr)
+		exit, err := process.Init(ctx, args[2:], timeout, os.Stdout, os.Stderr)
+		return exit.Code, err
 	case len(args) > 2 && args[0] == setupsteps.Command:
 		return 0, setupsteps.Main(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":

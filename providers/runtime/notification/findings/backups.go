@@ -14,21 +14,29 @@ import (
 )
 
 // scheduleTopics lists the topics that a Tenant's status.backup reports.
-var scheduleTopics = []problem.Topic{problem.BackupsBlocked, problem.BackupFailed, problem.BackupShrunk, problem.RehearsalFailed}
+var scheduleTopics = []problem.Topic{
+	problem.BackupsBlocked, problem.BackupFailed, problem.BackupShrunk, problem.BackupHeld, problem.BackupsOverdue, problem.RehearsalFailed,
+}
 
 func tenantClaim(t *steading.Tenant) claim {
 	return claim{t, steading.TenantKind, &t.Status.ConditionedStatus}
 }
 
+// hasBackupSchedule reports whether a Tenant has a BackupSchedule, from its own settings or from the platform's defaults.
+func hasBackupSchedule(t *steading.Tenant) bool {
+	reason := t.Status.GetCondition(steading.ConditionBackedUp).Reason
+	return reason != steading.ReasonSuspended && (reason != "" || t.Spec.Backup != nil)
+}
+
 // checkTenant checks the Tenant and its scheduled backups. The environments must have been checked.
 func (f *Findings) checkTenant(t *steading.Tenant, environments []steading.Environment) {
 	c := tenantClaim(t)
-	exists := f.checkConditions(c)
+	exists := f.checkConditions(c, steading.ConditionVolumesHealthy)
 	backedUp := t.Status.GetCondition(steading.ConditionBackedUp)
 	listed := ptr.Deref(t.Status.Backup, steading.BackupStatus{}).Problems
 	state := Solved
 	switch {
-	case !exists, t.Spec.Backup == nil:
+	case !exists, !hasBackupSchedule(t):
 		state = Obsolete
 	case backedUp.Reason == xpv2.ReasonReconcileError: // The list of problems may be outdated.
 		state = Unknown
@@ -46,14 +54,16 @@ func (f *Findings) checkTenant(t *steading.Tenant, environments []steading.Envir
 func (f *Findings) addBackupProblems(tenant claim, listed []steading.BackupProblem, environments []steading.Environment) {
 	owners := map[string]claim{"": tenant}
 	for i := range environments {
-		if _, exists := f.objects[environments[i].UID]; exists {
-			owners[environments[i].Name] = claim{Object: &environments[i], kind: steading.EnvironmentKind}
+		e := &environments[i]
+		if _, exists := f.objects[e.UID]; exists {
+			owners[e.Name] = claim{Object: e, kind: steading.EnvironmentKind}
 		}
 	}
 	for _, p := range listed {
 		cause := xpv2.Condition{Type: steading.ConditionBackedUp, Status: corev1.ConditionFalse, Reason: xpv2.ConditionReason(p.Reason)}
 		topic := problem.TopicOf(cause)
-		if owner, exists := owners[p.Environment]; exists && topic != "" && topic != problem.StoreNearlyFull { // AddPlatform checks the store.
+		owner, exists := owners[p.Environment]
+		if exists && topic != "" && topic != problem.StoreNearlyFull && f.states[owner.key(topic)] != Obsolete { // AddPlatform checks the store.
 			f.add(owner.problem(topic, cause))
 		}
 	}
@@ -73,7 +83,7 @@ func (f *Findings) AddPlatform(t *steading.Tenant, config *backupv1.ClusterProvi
 		f.add(c.problem(problem.StoreNearlyFull, xpv2.Condition{}))
 	}
 	switch {
-	case config.Spec.RecoveryKit == nil, t.Spec.Backup == nil:
+	case config.Spec.RecoveryKit == nil, !hasBackupSchedule(t):
 		f.topics[problem.RecoveryKitLate] = Obsolete
 	case problem.KitIsLate(config.Status.RecoveryKit, now):
 		f.add(c.problem(problem.RecoveryKitLate, xpv2.Condition{}))

@@ -8,7 +8,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/disposable"
+	"github.com/steading-dev/steading/internal/gitops"
 	"github.com/steading-dev/steading/internal/problem"
 )
 
@@ -67,13 +70,75 @@ func (f *Findings) checkEnvironment(e *steading.Environment, now time.Time) {
 	}
 	f.unknownUnlessTrue(c, steading.ConditionDeletionSaved, problem.FinalBackupFailed)
 	f.unknownUnlessTrue(c, steading.ConditionUpdated, problem.UpdateFailed)
-	if s := e.Status.Schedule; s != nil && s.ExpiresAt != nil && !s.Is(steading.ScheduleExpired) && e.Status.Context != nil && !problem.IsDisposable(e) {
-		f.addExpiry(Problem{Key: c.key(problem.EnvironmentExpiring), Kind: c.kind, Name: e.Name, Deadline: s.ExpiresAt.Time}, now)
+	f.checkExpiry(c, e, now)
+	f.mark(c.key(problem.KeysLost), Obsolete) // The status stops reporting the loss, but the keys do not return.
+	if !disposable.Is(e) {
+		f.checkConditions(c, steading.ConditionVolumesHealthy)
 	}
+	if !isShared(e) {
+		for _, topic := range []problem.Topic{problem.EnvironmentFailed, problem.CloneFailed, problem.ChangeRolledBack, problem.BackupShrunk} {
+			f.mark(c.key(topic), Obsolete)
+		}
+		return
+	}
+	f.checkCopy(c, e)
+	f.checkRollback(c, e)
 	f.checkFailure(c, e)
 }
 
-// checkFailure records the failure of a shared environment that has run before.
+// isShared reports whether an environment concerns the team, as a seed or a staging environment does.
+func isShared(e *steading.Environment) bool { return e.Spec.Person == "" && !disposable.Is(e) }
+
+// checkExpiry records the expiry of an environment that has data, unless it was created with a lifetime shorter than the period of notice.
+func (f *Findings) checkExpiry(c claim, e *steading.Environment, now time.Time) {
+	s := e.Status.Schedule
+	if s == nil || s.ExpiresAt == nil || s.Is(steading.ScheduleExpired) || e.Status.Context == nil || disposable.Is(e) {
+		return
+	}
+	deadline, lifetime := s.ExpiresAt.Time, s.ExpiresAt.Sub(e.CreationTimestamp.Time)
+	if lifetime <= problem.ExpiryNotice && !s.Overdue {
+		return
+	}
+	requested := e.Spec.ExpireAfter != "" && e.Spec.ExpireAfter.Duration() <= lifetime || e.Spec.ExpireAt != nil && !e.Spec.ExpireAt.After(deadline)
+	f.addExpiry(Problem{Key: c.key(problem.EnvironmentExpiring), Kind: c.kind, Name: e.Name, Deadline: deadline, Requested: requested && !s.Overdue}, now)
+}
+
+// isManagedByPlugin reports whether users change an environment with the plugin, which reports the result of each change to its user.
+func isManagedByPlugin(e *steading.Environment) bool {
+	return e.Annotations[names.AnnotationUpBy] != "" && gitops.ToolOf(e) == gitops.None
+}
+
+// checkCopy records a clone that was refused or has failed, and an incomplete copy that the plugin does not manage.
+func (f *Findings) checkCopy(c claim, e *steading.Environment) {
+	restored := e.Status.GetCondition(steading.ConditionRestored)
+	switch {
+	case !problem.IsIncompleteCopy(restored):
+		f.checkConditions(c, steading.ConditionRestored)
+		f.unknownUnlessTrue(c, steading.ConditionRestored, problem.CloneFailed)
+	case isManagedByPlugin(e):
+		f.mark(c.key(problem.CloneFailed), Obsolete)
+	default:
+		// The delay starts with the first check, because provider-backup may still withdraw a result that an earlier release has written.
+		f.add(c.problem(problem.CloneFailed, xpv2.Condition{Reason: restored.Reason}))
+	}
+}
+
+// checkRollback records a change that was rolled back, unless the plugin manages the environment.
+func (f *Findings) checkRollback(c claim, e *steading.Environment) {
+	change := c.key(problem.ChangeRolledBack)
+	if isManagedByPlugin(e) || f.states[c.key(problem.UpdateFailed)] == Present {
+		f.mark(change, Obsolete)
+		return
+	}
+	for _, deployed := range []xpv2.ConditionType{steading.ConditionDeployed, steading.ConditionComponentsDeployed} {
+		if condition := e.Status.GetCondition(deployed); problem.TopicOf(condition) == change.Topic {
+			f.add(c.problem(change.Topic, condition))
+		}
+		f.unknownUnlessTrue(c, deployed, change.Topic)
+	}
+}
+
+// checkFailure records the failure of an environment that has run before.
 func (f *Findings) checkFailure(c claim, e *steading.Environment) {
 	key := c.key(problem.EnvironmentFailed)
 	hasComponent := func(states ...steading.ComponentState) bool {
@@ -81,7 +146,7 @@ func (f *Findings) checkFailure(c claim, e *steading.Environment) {
 	}
 	explained := f.states[c.key(problem.VolumeLost)] == Present || f.states[c.key(problem.RestoreInterrupted)] == Present
 	switch {
-	case e.Spec.Person != "", problem.IsDisposable(e), e.Status.DeployedVersion == "", e.AwaitsRestore():
+	case e.Status.DeployedVersion == "", e.AwaitsRestore():
 		f.mark(key, Obsolete)
 	case explained, e.Status.Stale:
 		f.mark(key, Unknown)

@@ -29,6 +29,8 @@ type Problem struct {
 	Reason xpv2.ConditionReason `json:"reason,omitempty"`
 	// Deadline is set if the problem is an expiry.
 	Deadline time.Time `json:"deadline,omitzero"`
+	// Requested is true for an expiry that the claim's own spec sets.
+	Requested bool `json:"-"`
 	// Since is a time since which the problem has certainly lasted, or zero.
 	Since time.Time `json:"-"`
 }

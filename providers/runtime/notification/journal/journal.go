@@ -12,15 +12,6 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/notification/findings"
 )
 
-const (
-	// reminderInterval is the time after which an unsolved problem is sent again.
-	reminderInterval = 7 * 24 * time.Hour
-	// A problem counts as solved once it has been absent for solvedAfter, or for solvedAfterFlapping if it has disappeared and returned
-	// before.
-	solvedAfter         = 5 * time.Minute
-	solvedAfterFlapping = time.Hour
-)
-
 // A Journal holds the state of one tenant's notifications. It is stored as JSON. The zero value is ready to use.
 type Journal struct {
 	Entries []entry  `json:"entries,omitempty"`
@@ -28,20 +19,9 @@ type Journal struct {
 	// Last is the number of the last notice that was appended to the log.
 	Last      int64               `json:"last,omitempty"`
 	Receivers map[string]position `json:"receivers,omitempty"`
-}
 
-// An entry is a problem that is present, or has not been absent for long enough.
-type entry struct {
-	findings.Problem
-
-	Began time.Time `json:"began"`
-	// Announced is when the problem's last notice was appended, or zero.
-	Announced time.Time `json:"announced,omitzero"`
-	// Notice is the period of notice that applied to an expiry when it was last checked.
-	Notice time.Duration `json:"notice,omitempty"`
-	// AbsentSince is zero while the problem is present.
-	AbsentSince time.Time `json:"absentSince,omitzero"`
-	Flapping    bool      `json:"flapping,omitempty"`
+	// checked is the time of the last update by this process.
+	checked time.Time
 }
 
 // A notice is one line of a message.
@@ -75,85 +55,49 @@ func (j *Journal) Update(found *findings.Findings, now time.Time) {
 		i, known := index[p.Key]
 		if !known {
 			i = len(j.Entries)
-			j.Entries = append(j.Entries, entry{Problem: p, Began: now})
-			if !p.Since.IsZero() && p.Since.Before(now) {
-				j.Entries[i].Began = p.Since
-			}
+			j.Entries = append(j.Entries, j.newEntry(p, now))
 		}
-		j.updatePresent(&j.Entries[i], p, now)
+		j.append(&j.Entries[i], j.Entries[i].updatePresent(p, now), now)
 	}
 	var kept []entry
 	for _, e := range j.Entries {
-		if state := found.StateOf(e.Key); state == findings.Present || j.updateAbsent(&e, state, now) {
-			kept = append(kept, e)
+		if state := found.StateOf(e.Key); state != findings.Present {
+			due, keep := e.updateAbsent(state, now)
+			if !keep {
+				continue
+			}
+			j.append(&e, due, now)
 		}
+		kept = append(kept, e)
 	}
-	j.Entries = kept
+	j.Entries, j.checked = kept, now
 	j.Log = slices.DeleteFunc(j.Log, func(n notice) bool {
 		state := found.StateOf(n.Key)
 		return state == findings.Obsolete || state == findings.Solved && isExpiry(n.Problem)
 	})
 }
 
-func isExpiry(p findings.Problem) bool { return p.Topic.Notices() != nil }
-
-func (j *Journal) updatePresent(e *entry, p findings.Problem, now time.Time) {
-	e.Flapping = e.Flapping || !e.AbsentSince.IsZero() && !e.Announced.IsZero()
-	e.AbsentSince = time.Time{}
-	period := periodOf(p, now)
-	// A deadline that has moved closer, or has been missed and set again, contradicts the last warning.
-	moved := p.Deadline.Before(e.Deadline) || p.Deadline.After(e.Deadline) && !now.Before(e.Deadline)
-	moreUrgent := period < e.Notice || moved
-	e.Problem, e.Notice = p, period
-	switch {
-	case now.Sub(e.Began) < p.Topic.Delay():
-	case e.Announced.IsZero(), moreUrgent:
-		j.append(e, began, now)
-	case !isExpiry(p) && now.Sub(e.Announced) >= reminderInterval:
-		j.append(e, unsolved, now)
+// newEntry returns the entry for a problem that has just appeared.
+func (j *Journal) newEntry(p findings.Problem, now time.Time) entry {
+	e := entry{Problem: p, Began: now}
+	if !p.Since.IsZero() && p.Since.Before(now) {
+		e.Began = p.Since
 	}
+	// The last check would have found this deadline, so it was set since then. After a restart that is unknown, and the expiry is sent.
+	e.Expected = p.Requested && p.Deadline.Sub(j.checked) <= p.Topic.Notices()[0]
+	return e
 }
 
-// periodOf returns the shortest period of notice that has begun, or zero if the problem is not an expiry.
-func periodOf(p findings.Problem, now time.Time) (period time.Duration) {
-	for i, notice := range p.Topic.Notices() {
-		if i == 0 || p.Deadline.Sub(now) <= notice {
-			period = notice
-		}
-	}
-	return period
-}
-
-// updateAbsent reports whether to keep the entry of a problem that is not present.
-func (j *Journal) updateAbsent(e *entry, state findings.State, now time.Time) (keep bool) {
-	announced, wait := !e.Announced.IsZero(), solvedAfter
-	if e.Flapping {
-		wait = solvedAfterFlapping
-	}
-	switch {
-	case state == findings.Obsolete, state == findings.Solved && isExpiry(e.Problem):
-		return false
-	case state == findings.Unknown && announced:
-		e.AbsentSince = time.Time{}
-		return true
-	case e.AbsentSince.IsZero():
-		e.AbsentSince = now
-		return true
-	case now.Sub(e.AbsentSince) < wait:
-		return true
-	case announced:
-		j.append(e, solved, now)
-	}
-	return false
-}
-
-// append adds a notice to the log. A notice about a present problem replaces the earlier notices about that problem, so that the log stays
-// small while a receiver is down.
+// append adds a notice to the log, unless c is empty. A notice about a present problem replaces the earlier notices about that problem, so
+// that the log stays small while a receiver is down.
 func (j *Journal) append(e *entry, c change, now time.Time) {
+	if c == "" {
+		return
+	}
 	if c != solved {
 		j.Log = slices.DeleteFunc(j.Log, func(n notice) bool { return n.Key == e.Key })
+		e.Announced = now
 	}
 	j.Last++
 	j.Log = append(j.Log, notice{Problem: e.Problem, Number: j.Last, Change: c, At: now})
-	e.Announced = now
 }

@@ -11,20 +11,33 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/notification/findings"
 )
 
-// maxLines limits a message, including its headline. A count of the omitted notices follows.
-const maxLines = 20
+const (
+	// maxLines and maxBytes limit a message, including its headline. A count of the omitted notices follows. Telegram, ntfy, Google Chat and
+	// an embed of Discord hold 4,096 bytes or characters, and Slack splits a message after 4,000.
+	maxLines = 20
+	maxBytes = 4000
+	// maxSubjects limits how many names the headline lists.
+	maxSubjects = 3
+)
 
 // order is the order of the notices in a message.
 var order = []change{began, unsolved, solved}
 
-func message(tenant string, notices []notice, now time.Time) string {
-	notices = mergeSolved(notices)
-	return compose(tenant, summary(notices, "new problem"), notices, now)
+// An Audience is the team that gets a message.
+type Audience struct {
+	Tenant string
+	// WebUI is the URL of the platform's web UI, without a path, or empty.
+	WebUI string
 }
 
-func firstMessage(tenant string, notices []notice, now time.Time) string {
+func (to Audience) message(notices []notice, now time.Time) string {
 	notices = mergeSolved(notices)
-	return compose(tenant, "notifications are set up, "+cmp.Or(summary(notices, "current problem"), "and there is nothing to report"), notices, now)
+	return to.compose(summary(notices, "new problem"), notices, now)
+}
+
+func (to Audience) firstMessage(notices []notice, now time.Time) string {
+	notices = mergeSolved(notices)
+	return to.compose("notifications are set up, "+cmp.Or(summary(notices, "current problem"), "and there is nothing to report"), notices, now)
 }
 
 // mergeSolved removes the notices of a problem that a later notice reports as solved, as happens after a receiver's outage. If the receiver
@@ -67,7 +80,7 @@ func summary(notices []notice, noun string) string {
 	return strings.Join(parts, ", ")
 }
 
-func compose(tenant, headline string, notices []notice, now time.Time) string {
+func (to Audience) compose(headline string, notices []notice, now time.Time) string {
 	slices.SortFunc(notices, func(a, b notice) int {
 		return cmp.Or(
 			slices.Index(order, a.Change)-slices.Index(order, b.Change),
@@ -75,13 +88,34 @@ func compose(tenant, headline string, notices []notice, now time.Time) string {
 			strings.Compare(a.Name, b.Name),
 		)
 	})
-	lines := []string{"Steading, tenant " + tenant + ": " + headline}
-	shown := min(len(notices), maxLines-1)
-	for _, n := range notices[:shown] {
-		lines = append(lines, n.line(tenant, now))
+	text := "Steading, tenant " + to.Tenant + ": " + headline + subjects(notices)
+	omitted := func(n int) string {
+		return fmt.Sprintf("\nAnd %d more. %s", n, to.details("/", "status tenant/"+to.Tenant))
 	}
-	if rest := len(notices) - shown; rest > 0 {
-		lines = append(lines, fmt.Sprintf("And %d more. Details: kubectl steading status tenant/%s", rest, tenant))
+	for i, n := range notices {
+		line := "\n" + n.line(to, now)
+		if i == maxLines-1 || len(text)+len(line)+len(omitted(len(notices))) > maxBytes {
+			return text + omitted(len(notices)-i)
+		}
+		text += line
 	}
-	return strings.Join(lines, "\n")
+	return text
+}
+
+// subjects returns the end of a headline, which is also the subject of a mail. It names what the first notices are about.
+func subjects(notices []notice) string {
+	var listed []string
+	for _, n := range notices {
+		switch subject := n.subject(); {
+		case slices.Contains(listed, subject):
+		case len(listed) == maxSubjects:
+			return " (" + strings.Join(listed, ", ") + " and others)"
+		default:
+			listed = append(listed, subject)
+		}
+	}
+	if len(listed) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(listed, ", ") + ")"
 }

@@ -1,6 +1,7 @@
 package receiver
 
 import (
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -9,30 +10,58 @@ import (
 	"net/http"
 	"net/textproto"
 	"syscall"
+	"time"
 )
 
-var errTimeout = errors.New("the server did not respond in time")
+// A DeliveryError describes a failed delivery with a fixed text.
+type DeliveryError struct {
+	cause string
+	// RetryAfter is the delay that the server has requested, or zero.
+	RetryAfter time.Duration
+	// MayHaveArrived is true if another attempt could repeat the message: the server has received it without responding, or has accepted it
+	// for only some recipients.
+	MayHaveArrived bool
+}
 
-// describe returns an error with a fixed text for the type of err, or with the text otherwise. It never includes the text of err.
-func describe(err error, otherwise string) error {
+// Error returns the cause.
+func (f *DeliveryError) Error() string { return f.cause }
+
+const (
+	timedOut       = "the server did not respond in time"
+	connectionLost = "the connection failed"
+	invalidOptions = "the URL does not have the format that Shoutrrr requires for its service"
+	notAccepted    = "the service did not accept the message"
+)
+
+// describe returns a DeliveryError with a fixed text for the type of err, or with the text otherwise. It never includes the text of err.
+func describe(err error, otherwise string) *DeliveryError {
+	return &DeliveryError{cause: causeOf(err, otherwise)}
+}
+
+func causeOf(err error, otherwise string) string {
 	if reply, ok := errors.AsType[*textproto.Error](err); ok {
-		return fmt.Errorf("the mail server returned the SMTP status %d", reply.Code)
+		return fmt.Sprintf("the mail server returned the SMTP status %d", reply.Code)
 	}
-	network, isNetwork := errors.AsType[net.Error](err)
 	switch {
 	case errors.As(err, &x509.UnknownAuthorityError{}):
-		return errors.New("the server's certificate is from an unknown authority, which the chart's value outbound.caBundle can add")
+		return "the server's certificate is from an unknown authority, which the chart's value outbound.caBundle can add"
 	case errors.As(err, new(*tls.CertificateVerificationError)):
-		return errors.New("the server's certificate has expired, or is for another host")
+		return "the server's certificate has expired, or is for another host"
 	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, &tls.RecordHeaderError{}):
-		return errors.New("the server does not use TLS on that port")
+		return "the server does not use TLS on that port"
 	case errors.As(err, new(*net.DNSError)):
-		return errors.New("the hostname cannot be resolved")
+		return "the hostname cannot be resolved"
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return errors.New("the connection was refused")
-	case isNetwork && network.Timeout():
-		return errTimeout
+		return "the connection was refused"
+	case isTimeout(err):
+		return timedOut
 	default:
-		return errors.New(otherwise)
+		return otherwise
 	}
+}
+
+// isTimeout reports whether a deadline has passed, or the delivery was cancelled.
+func isTimeout(err error) bool {
+	network, ok := errors.AsType[net.Error](err)
+	return ok && network.Timeout() || errors.Is(err, context.Canceled)
 }

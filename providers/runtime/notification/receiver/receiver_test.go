@@ -43,7 +43,7 @@ func TestTheFirstLineIsTheSubjectOfAMailUnlessTheURLSetsOne(t *testing.T) {
 		if err := send(t.Context(), t, server.URL+options); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff([]receivers.Mail{{Subject: want, Body: message}}, server.Mails()); diff != "" {
+		if diff := cmp.Diff([]receivers.Mail{{To: "team@example.com", Subject: want, Body: message}}, server.Mails()); diff != "" {
 			t.Error(diff)
 		}
 	}
@@ -76,7 +76,7 @@ func TestAFailureNamesItsCauseButNotTheURL(t *testing.T) {
 		redirecting.URL + "/" + token:          "redirect",
 		untrusted.URL + "/" + token:            "unknown authority",
 		closed.URL + "/" + token:               "the connection was refused",
-		"generic+" + failing.URL + "/" + token: "the service did not accept the message",
+		"generic+" + failing.URL + "/" + token: "the server returned the HTTP status 503",
 		mail.URL + "&fromname=" + token:        "the SMTP status 451",
 		mail.URL + "&" + token + "=1":          "does not have the format",
 	} {
@@ -96,7 +96,7 @@ func TestADeliveryEndsWithItsContext(t *testing.T) {
 	}))
 	defer silent.Close()
 	defer close(release)
-	if err := send(ctx, t, "generic+"+silent.URL); !errors.Is(err, errTimeout) {
+	if err := send(ctx, t, "generic+"+silent.URL); err == nil || err.Error() != timedOut {
 		t.Errorf("got %v, want a timeout", err)
 	}
 }
@@ -108,6 +108,9 @@ func TestAnInvalidURLIsNotQuoted(t *testing.T) {
 		"smtp://me:" + token + "%@a/":  "percent-encode",
 		"https:///" + token:            "it has no host",
 		token + "://chat.example.com/": "its scheme is unknown",
+		"logger://":                    "its scheme is unknown",
+		"https://acme.webhook.office.com/webhookb2/" + token: "create a workflow",
+		"teams://group@tenant/" + token:                      "create a workflow",
 	} {
 		if _, err := Parse(url); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), token) {
 			t.Errorf("%s: got %v, want %q without the token", url, err, want)

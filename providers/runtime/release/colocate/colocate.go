@@ -47,6 +47,7 @@ type record struct {
 	moves   int
 	next    time.Time
 	problem string
+	limits  volumeLimits
 }
 
 // A Plan holds the result of [Colocator.Observe].
@@ -103,6 +104,8 @@ func (g *Colocator) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleasePa
 	case err != nil:
 		return Plan{}, err
 	default:
+		r.limits = r.limits.observe(s, found)
+		r.limits.mark(found)
 		d = decide(s, found)
 	}
 	plan := Plan{Problem: d.problem, Again: surveyEvery}

@@ -228,3 +228,36 @@ func TestAStackDoesNotMoveForAPodThatWaitedForItsPreviousPod(t *testing.T) {
 	w.reconcile("shop")
 	w.want(time.Minute, `3 of 3 on "first"`, 0, "")
 }
+
+// Regression test for hetznercloud/csi-driver#197.
+func TestANodeAtItsVolumeLimitCountsAsFull(t *testing.T) {
+	for name, c := range map[string]struct {
+		relieve func(*world)
+		want    string
+	}{
+		"NodeAdded":       {func(w *world) { w.addNode("added", "a", 110) }, `3 of 3 on "added"`},
+		"VolumesReleased": {func(w *world) { w.empty("first") }, `3 of 3 on "first"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.maxVolumes = 16
+			w.addNode("first", "a", 110)
+			w.fill("first", 14)
+			w.addServices("shop", 3)
+			w.want(time.Hour, `0 of 3 on ""`, 1, "no node can attach all of their volumes")
+			c.relieve(w)
+			w.run(time.Minute)
+			if got := w.describe("shop"); got != c.want {
+				t.Errorf("got %s, want %s", got, c.want)
+			}
+		})
+	}
+}
+
+func TestAStackWithMoreVolumesThanAnEmptyNodeAttachesIsNotMoved(t *testing.T) {
+	w := newWorld(t)
+	w.maxVolumes = 2
+	w.addNode("only", "a", 110)
+	w.addServices("shop", 3)
+	w.want(time.Hour, `2 of 3 on "only"`, 0, "use fewer volumes")
+}

@@ -28,6 +28,8 @@ type choice struct {
 	karpenter bool
 	// diskPressure is true if a node is unsuitable only because it is low on disk space.
 	diskPressure bool
+	// volumeLimit is true if a node is full only because it cannot attach enough volumes.
+	volumeLimit bool
 }
 
 func choose(s *stack, found survey, need corev1.ResourceList) (c choice) {
@@ -39,10 +41,13 @@ func choose(s *stack, found survey, need corev1.ResourceList) (c choice) {
 		switch {
 		case !n.suits(s.waiting[0], found.volumes):
 			c.diskPressure = c.diskPressure || n.suits(toleratingDiskPressure(s.waiting[0]), found.volumes)
-		case n.holds(need, n.taken):
-			c.roomy = append(c.roomy, n.hostname())
-		default:
+		case !n.holds(need, n.taken):
 			c.full = append(c.full, n.hostname())
+		case n.atVolumeLimit:
+			c.full = append(c.full, n.hostname())
+			c.volumeLimit = true
+		default:
+			c.roomy = append(c.roomy, n.hostname())
 		}
 	}
 	return c
@@ -72,7 +77,7 @@ func decide(s *stack, found survey) decision {
 }
 
 // moveToOtherNode decides whether to move a stack from its node to another node with capacity. The summed requests do not reflect every
-// limit of a node, such as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity, if the
+// limit of a node, such as its free host ports. The stack therefore also leaves a node that seems to have capacity, if the
 // scheduler would accept another node. The stack then avoids the node that it left until all other nodes have been tried.
 func moveToOtherNode(s *stack, c choice) decision {
 	own := c.own.hostname()
@@ -94,6 +99,9 @@ func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) dec
 		nodes = "no node that can mount their volumes"
 	}
 	d := decision{problem: fmt.Sprintf("the services have to share a node, and %s has room for %s: ask the operator for a node, or lower the size", nodes, describe(need))}
+	if c.volumeLimit {
+		d.problem = "the services have to share a node, and no node can attach all of their volumes: ask the operator for a node, or use fewer volumes"
+	}
 	if c.diskPressure {
 		d.problem = "the node that could run the services is low on disk space, and accepts pods again a few minutes after space is freed"
 	}
@@ -104,7 +112,7 @@ func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) dec
 		d.move = s.refusedForAffinity() || c.karpenter && len(s.avoided()) > 0
 	} else {
 		// Do not move if even the empty node is too small, because an autoscaler would keep adding nodes of the same size.
-		tooSmall := !c.own.holds(need)
+		tooSmall := !c.own.holds(need) || c.own.atVolumeLimit && len(c.own.claims) == 0
 		d.move = !s.inUse() && !c.karpenter && !tooSmall
 	}
 	return d

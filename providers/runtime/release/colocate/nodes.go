@@ -32,6 +32,9 @@ type node struct {
 	allocatable corev1.ResourceList
 	// taken is the sum of the requests of pods outside the stack.
 	taken corev1.ResourceList
+	// claims are the PersistentVolumeClaims of those pods. atVolumeLimit is true if the node cannot attach the stack's volumes too.
+	claims        []string
+	atVolumeLimit bool
 }
 
 func (n *node) hostname() string { return n.labels[corev1.LabelHostname] }
@@ -98,6 +101,7 @@ func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
 			own := slices.ContainsFunc(movable, func(m corev1.Pod) bool { return m.Name == pod.Name && m.Namespace == pod.Namespace })
 			if n != nil && !ended && !own {
 				n.taken = sum(n.taken, requestsOf(pod))
+				n.claims = distinct(n.claims, claimsOf(pod))
 			}
 		}
 	})

@@ -41,6 +41,8 @@ type world struct {
 	// hidden lowers a node's pod capacity in a way that only the scheduler can see.
 	hidden      map[string]int
 	made, moves int
+	// maxVolumes is the number of volumes that each node can attach, counting one for each pod. Zero means no limit.
+	maxVolumes int
 }
 
 func newWorld(t *testing.T) *world {
@@ -62,7 +64,11 @@ func (w *world) addNode(name, zone string, pods int) *corev1.Node {
 func (w *world) fill(node string, pods int) {
 	for range pods {
 		w.made++
-		w.pods = append(w.pods, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: strconv.Itoa(w.made)}, Spec: corev1.PodSpec{NodeName: node}})
+		own := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: strconv.Itoa(w.made)}}
+		w.pods = append(w.pods, &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: strconv.Itoa(w.made)},
+			Spec:       corev1.PodSpec{NodeName: node, Volumes: []corev1.Volume{{VolumeSource: own}}},
+		})
 	}
 }
 
@@ -164,6 +170,8 @@ func (w *world) schedule(p *corev1.Pod) {
 	for _, n := range w.nodes {
 		switch room := w.room(n, p.Namespace); {
 		case room <= 0, slices.Contains(avoided, n.Labels[corev1.LabelHostname]):
+		case w.maxVolumes > 0 && len(w.podsWhere(func(o *corev1.Pod) bool { return o.Spec.NodeName == n.Name })) >= w.maxVolumes:
+			why = "1 node(s) exceed max volume count"
 		case len(mates) > 0 && mates[0].Spec.NodeName != n.Name:
 			why = notTogether
 		case best == nil || room < w.room(best, p.Namespace):

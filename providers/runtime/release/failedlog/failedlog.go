@@ -5,6 +5,7 @@
 package failedlog
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 )
@@ -41,28 +43,47 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 		return fmt.Errorf("cannot list the pods in namespace %s: %w", namespace, err)
 	}
 	slices.SortFunc(pods.Items, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	// Check pods that wait for another service last. Such a pod is not ready either, but is not the cause of the failure.
-	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods.Items), isPreparing), pods.Items) {
+	log, found, err := logOfCause(ctx, core.Pods(namespace), pods.Items)
+	if err != nil || !found {
+		return err
+	}
+	kept := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}, BinaryData: map[string][]byte{names.FailedLogKey: log}}
+	if _, err := maps.Create(ctx, kept, metav1.CreateOptions{}); err != nil {
+		return fmt.Errorf("cannot create ConfigMap %s: %w", name, err)
+	}
+	return nil
+}
+
+// logOfCause returns the log of the first unready pod. It prefers a pod that does not wait for another service: a waiting pod is not ready
+// either, but is not the cause of the failure.
+func logOfCause(ctx context.Context, client typed.PodInterface, pods []corev1.Pod) (log []byte, found bool, err error) {
+	preparing := slices.DeleteFunc(slices.Clone(pods), func(pod corev1.Pod) bool { return !isPreparing(pod) })
+	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods), isPreparing), preparing) {
 		container := failing(pod)
 		if container == "" {
 			continue
 		}
 		v := podstate.Judge(&pod)
 		idles := v.Exhausted() && v.Container.Name == container && v.Container.State.Running != nil // The container has no retries left and idles, so the failed run is the previous one.
-		log, err := tail(ctx, core.Pods(namespace), pod.Name, &corev1.PodLogOptions{Container: container, Previous: idles, TailLines: new(int64(maxLines))})
+		log, err = tail(ctx, client, pod.Name, &corev1.PodLogOptions{Container: container, Previous: idles, TailLines: new(int64(maxLines))})
 		if err != nil {
-			return fmt.Errorf("cannot read the log of container %s: %w", container, err)
+			return nil, false, fmt.Errorf("cannot read the log of container %s: %w", container, err)
 		}
-		kept := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}, BinaryData: map[string][]byte{names.FailedLogKey: log}}
-		if _, err := maps.Create(ctx, kept, metav1.CreateOptions{}); err != nil {
-			return fmt.Errorf("cannot create ConfigMap %s: %w", name, err)
+		found = true
+		if v.State != podstate.Starting || !podstate.WaitsInContainer(&pod) || !endsWithWait(log) {
+			break
 		}
-		break
 	}
-	return nil
+	return log, found, nil
 }
 
-// isPreparing reports whether a pod of an environment with services is waiting for another service.
+// endsWithWait reports whether the last line of a log is the agent's message that it waits for another service.
+func endsWithWait(log []byte) bool {
+	log = bytes.TrimSpace(log)
+	return bytes.HasPrefix(log[bytes.LastIndexByte(log, '\n')+1:], []byte(service.WaitingMessage))
+}
+
+// isPreparing reports whether a pod of an environment with services is waiting for another service in an init container.
 func isPreparing(pod corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return (c.Name == imagevolumes.Container || c.Name == names.RuntimeWaitContainer) && c.State.Running != nil && c.RestartCount == 0

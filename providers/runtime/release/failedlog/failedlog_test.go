@@ -8,10 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/agent/termination"
+	"github.com/steading-dev/steading/apis/podstate"
 )
 
 func TestTheLogOfAJobWithoutRetriesLeftIsThatOfItsFailedRun(t *testing.T) {
@@ -37,5 +40,24 @@ func TestTheLogOfAJobWithoutRetriesLeftIsThatOfItsFailedRun(t *testing.T) {
 		if got := <-asked; got != want {
 			t.Errorf("after the message %q, previous is %q, want %q", message, got, want)
 		}
+	}
+}
+
+func TestTheLogOfAWaitingContainerIsNotKept(t *testing.T) {
+	logs := map[string]string{"web": "waiting for service db\n", "db": "no such table\n"}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.WriteString(w, logs[path.Base(path.Dir(r.URL.Path))])
+	}))
+	t.Cleanup(server.Close)
+	var pods []corev1.Pod
+	for _, name := range []string{"web", "db"} {
+		pods = append(pods, corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{podstate.AnnotationWaits: "true"}},
+			Status:     corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "service", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}},
+		})
+	}
+	log, found, err := logOfCause(t.Context(), typed.NewForConfigOrDie(&rest.Config{Host: server.URL}).Pods("acme-shop"), pods)
+	if err != nil || !found || string(log) != logs["db"] {
+		t.Errorf("got %q, %t, %v", log, found, err)
 	}
 }

@@ -39,7 +39,7 @@ func (c *Client) adapt(ctx context.Context, r *review, d Deployment, from origin
 			w.selectLinux()
 		}
 		if c.component == "" { // A component's chart decides how many copies run.
-			dryRuns.Go(func() { errs[i] = c.fitAntiAffinity(ctx, w) })
+			dryRuns.Go(func() { errs[i] = Guard(func() error { return c.fitAntiAffinity(ctx, w) }) })
 		}
 	}
 	dryRuns.Wait()

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // cleanUp deletes the objects of a failed first install. It retains volumes, and also Secrets, which may contain the password that a volume
@@ -22,6 +23,15 @@ func (c *Client) cleanUp() error {
 	for _, r := range tried {
 		if _, ok := r.Labels[labelHooks]; !ok {
 			return nil // Delete nothing: the first release of Steading left failed installs running, so this one may be in use.
+		}
+	}
+	if c.cluster != nil && c.component != "" {
+		change, err := c.volumeChange(tried, retainedvolumes.Revision{})
+		if err != nil {
+			return err
+		}
+		if err := change.BeforeCleanUp(c.detached); err != nil {
+			return err
 		}
 	}
 	m, err := mergeManifests(tried...)
@@ -37,14 +47,13 @@ func (c *Client) deleteHooks(revisions []*helmrelease.Release) error {
 	var errs []error
 	for _, r := range revisions {
 		for _, h := range r.Hooks {
-			errs = append(errs, c.deleteAll(manifest(h.Manifest), append(c.keptKinds(), kindClaim)...))
+			errs = append(errs, c.deleteAll(manifest(h.Manifest), c.keptKinds()...))
 		}
 	}
 	return errors.Wrapf(errors.Join(errs...), "cannot delete the hooks of Helm release %s", c.name)
 }
 
-// deleteAll deletes the manifest's objects that the release owns. It skips keptKinds, objects with Helm's keep policy, and StatefulSets
-// whose deletion would also delete their volumes.
+// deleteAll deletes the manifest's objects that the release owns. It skips keptKinds, and objects with Helm's keep policy.
 func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
 	objs, err := render.Objects(m)
 	if err != nil {
@@ -56,7 +65,7 @@ func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
 		if err != nil {
 			return err
 		}
-		if has && !takesVolumes(obj) && !slices.Contains(keptKinds, obj.GetKind()) && obj.GetAnnotations()[kube.ResourcePolicyAnno] != kube.KeepPolicy {
+		if has && !slices.Contains(keptKinds, obj.GetKind()) && obj.GetAnnotations()[kube.ResourcePolicyAnno] != kube.KeepPolicy {
 			doomed = append(doomed, obj)
 		}
 	}
@@ -69,10 +78,4 @@ func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
 	}
 	_, errs := c.cfg.KubeClient.Delete(l)
 	return errors.Join(errs...)
-}
-
-// takesVolumes reports whether deleting a StatefulSet also deletes its PersistentVolumeClaims.
-func takesVolumes(obj *unstructured.Unstructured) bool {
-	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
-	return policy == "Delete"
 }

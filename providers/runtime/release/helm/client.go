@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"context"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -31,13 +32,15 @@ type Client struct {
 	rereads *readCache
 	// beforeUpdate is set by [Client.BeforeUpdate].
 	beforeUpdate func() error
-	// cluster is used to check the deployer's permissions. May be nil.
+	// cluster is used to check the deployer's permissions, and to retain volumes. May be nil.
 	cluster kubernetes.Interface
+	// detached is the context of the requests that accompany a Helm operation. Like Helm, they rely on the timeout of each request.
+	detached context.Context //nolint:containedctx // Helm's operations take no context.
 	// wait configures the wait for hooks. failedHook holds the error of a failed hook.
 	wait       HookWait
 	failedHook error
-	// keepSecrets is true if the Secrets of hooks must not be deleted, because a volume may have been initialized with a generated
-	// password.
+	// keepSecrets is true if the Secrets of hooks, and during an uninstall all Secrets, must not be deleted, because a volume may have been
+	// initialized with a generated password.
 	keepSecrets bool
 	// stopping is true during an upgrade that stops a running release.
 	stopping bool

@@ -185,6 +185,7 @@ func TestRefuses(t *testing.T) {
 		}, want: "CustomResourceDefinition in runtime/crds/a.yaml"},
 		"InList":       {reason: "what hides in a list", template: "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: default}}\n", want: "in namespace default"},
 		"UnknownKind":  {reason: "a kind that the cluster does not know", template: "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: w}\n", want: `Widget "w", a kind that the cluster does not serve`},
+		"HelmLabels":   {reason: "Helm finds its records by two labels", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: notes, labels: {owner: helm, name: a}}\n", want: "which is a Helm release record"},
 		"HelmRecord":   {reason: "a record of Helm's, which would make a release seem another", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: sh.helm.release.v1.acme-devops.v9}\ntype: helm.sh/release.v1\n", want: `Secret "sh.helm.release.v1.acme-devops.v9", which is a Helm release record`},
 		"AccountToken": {reason: "a token of the deployer's without an end", template: "apiVersion: v1\nkind: Secret\nmetadata: {name: t, annotations: {kubernetes.io/service-account.name: steading-deployer}}\ntype: kubernetes.io/service-account-token\n", want: `Secret "t" of type kubernetes.io/service-account-token`},
 		"Endless":      {reason: "a template that counts for ever", template: "{{ range until 2000000 }}{{ range until 2000000 }}{{ end }}{{ end }}", want: "to render: reduce the chart's output"},

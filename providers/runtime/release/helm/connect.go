@@ -20,7 +20,7 @@ import (
 )
 
 // Connect returns a Client for a release that acts as the deployer of its namespace.
-func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, p v1alpha1.ReleaseParameters) (*Client, error) {
+func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, key RecordKey, p v1alpha1.ReleaseParameters) (*Client, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err
@@ -46,16 +46,17 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	ctx = context.WithoutCancel(ctx)
 	c := New(p, r, t.Mapper, &action.Configuration{
 		RESTClientGetter: g,
-		Releases:         recordsIn(cs.CoreV1().Secrets(p.Namespace)),
+		Releases:         recordsIn(key.Secrets(cs.CoreV1(), p.Namespace)),
 		Capabilities:     caps,
 		Log:              func(string, ...any) {},
 	})
 	c.rest, c.cluster = cfg, cs
 	c.live, c.failures = liveIn(ctx, objects, t.Mapper), w
 	c.rereads = memory
-	c.cfg.KubeClient = kubeClient{Client: kc, helm: c, await: func(job string) error {
+	c.detached = ctx
+	c.cfg.KubeClient = guardedClient{kubeClient{Client: kc, helm: c, await: func(job string) error {
 		return (&hookJob{HookWait: c.wait, cluster: cs, namespace: p.Namespace, name: job}).await(ctx)
-	}}
+	}}}
 	return c, nil
 }
 

@@ -31,6 +31,8 @@ type Circumstances struct {
 	// Served is true if the release was ever ready. A failed install is then not cleaned up, even if Helm's records were lost.
 	Served bool
 	Wait   HookWait
+	// Databases can hold back a change of a database's image.
+	Databases DatabaseGuard
 }
 
 // Deploy installs or upgrades the release, after repairing any interrupted operation.
@@ -60,6 +62,9 @@ func (c *Client) Deploy(ctx context.Context, d Deployment) error {
 		err = c.install(p)
 	} else {
 		err = c.upgrade(p)
+	}
+	if errors.As(err, new(*RefusedError)) { // Helm has not run.
+		return err
 	}
 	if err = cmp.Or(c.failedHook, err); err == nil || from.succeeded != nil {
 		return errors.Wrapf(err, "cannot upgrade Helm release %s", c.name)

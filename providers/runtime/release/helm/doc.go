@@ -6,4 +6,7 @@
 // Charts are untrusted. Helm acts as steading-deployer, which has permissions in only one namespace, and rendered objects are checked and
 // labeled before they are applied (prepare.go, review.go, stamp.go). Their pod templates are then adapted to the cluster (adapt.go). Helm
 // runs the hooks (hooks.go), but this package waits for them (kubeclient.go, hookwait.go).
+//
+// No operation deletes a volume that may contain data (keep.go). Helm reads only the records that the provider has signed
+// (signature.go, adopt.go), and a panic fails only its own operation (panics.go).
 package helm

@@ -39,7 +39,7 @@ var withHooks = []string{
 func (s site) wantHooks(t *testing.T, want string, operation func() error) {
 	t.Helper()
 	var ran []string
-	plain, _ := s.cfg.KubeClient.(kubeClient)
+	plain, _ := s.cfg.KubeClient.(guardedClient)
 	noting := plain
 	noting.await = func(job string) error {
 		ran = append(ran, job)

@@ -14,8 +14,10 @@ func (c *Client) install(p prepared) error {
 	in.PostRenderer = p.manifest
 	in.Timeout = OperationTimeout
 	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = !p.runHooks, true, true
-	_, err := in.Run(p.chart, p.values)
-	return c.failures.classify(err)
+	return c.retainVolumes(nil, p, func() error {
+		_, err := in.Run(p.chart, p.values)
+		return c.failures.classify(err)
+	})
 }
 
 // withoutUnset returns the labels without those whose value is Unset, which only an upgrade needs.

@@ -32,19 +32,19 @@ func restoredDataIsMigratedAndNotSeeded(t *testing.T, s site) {
 }
 
 func retriedInstallKeepsDataAndPassword(t *testing.T, s site) {
-	const (
-		password = `{apiVersion: v1, kind: Secret, metadata: {name: login, annotations: {helm.sh/hook: pre-install}}, stringData: {password: %s}}`
-		database = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete},
-selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}`
-	)
+	const password = `{apiVersion: v1, kind: Secret, metadata: {name: login, annotations: {helm.sh/hook: pre-install}}, stringData: {password: %s}}`
+	volume := s.claimOfSet(t, "db", new("missing"))
 	for _, attempt := range []struct{ content, generated, want string }{{"same", "one", "one"}, {"same", "two", "one"}, {"changed", "three", "three"}} {
-		d := of("1", fmt.Sprintf(password, attempt.generated), database, halfway("never", ""))
+		d := of("1", fmt.Sprintf(password, attempt.generated), statefulSet("db"), halfway("never", ""))
 		d.Content = attempt.content
 		wantError(t, s.Deploy(t.Context(), d), "never")
 		login, err := s.admin.CoreV1().Secrets(s.namespace).Get(t.Context(), "login", metav1.GetOptions{})
 		must(t, err)
-		if got := string(login.Data["password"]); got != attempt.want || !s.exists(t, database) {
-			t.Errorf("%+v: the password is %q, or the StatefulSet is gone with its volumes", attempt, got)
+		if got := string(login.Data["password"]); got != attempt.want {
+			t.Errorf("%+v: the password is %q", attempt, got)
+		}
+		if claim := s.claim(t, volume); claim.Labels[names.LabelComponent] != s.component {
+			t.Errorf("%+v: the volume of the deleted StatefulSet has the labels %v", attempt, claim.Labels)
 		}
 	}
 }

@@ -27,6 +27,8 @@ import (
 type site struct {
 	*Client
 	admin kubernetes.Interface
+	// target has the provider's clients.
+	target *clusterclient.Cluster
 }
 
 func TestChartsOnAControlPlane(t *testing.T) { //nolint:tparallel // The package's other tests should not compete with a control plane.
@@ -53,6 +55,9 @@ func TestChartsOnAControlPlane(t *testing.T) { //nolint:tparallel // The package
 		"refusals": allReasonsAtOnce, "typical": typicalChartIsDeployed,
 		"restored": restoredDataIsMigratedAndNotSeeded, "retried": retriedInstallKeepsDataAndPassword,
 		"rejected-volume": rejectedVolumeDoesNotPreventAStop, "anti-affinity": rejectedAntiAffinityIsOmitted,
+		"renamed": renamedVolumeIsRetainedAndReturns, "existing-claim": existingClaimIsNotDeleted, "unbound": unboundVolumeIsNotRetained,
+		"removed": removedComponentGetsItsDataBack, "stateful": volumesOfStatefulSetsAreRetained, "no-room": changeWithoutRoomIsRefused,
+		"docker": dockerVolumeIsRetained, "forged": forgedRecordsAreIgnored, "panic": panicInHelmsGoroutineIsAnError,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -77,12 +82,12 @@ func siteOn(t *testing.T, plane *local.Plane, cluster *clusterclient.Cluster, na
 	p := fixture.Component("1")
 	p.Namespace, p.ReleaseName = namespace, "acme-db"
 	harness.Eventually(t, "the deployer has its rights", func(ctx context.Context) error {
-		_, err := ReadHistory(ctx, cluster, p)
+		_, err := ReadHistory(ctx, cluster, testKey, p)
 		return err
 	})
-	e, err := Connect(t.Context(), cluster, render.New(render.Limits{}), p)
+	e, err := Connect(t.Context(), cluster, render.New(render.Limits{}), testKey, p)
 	must(t, err)
-	return site{e, kubernetes.NewForConfigOrDie(plane.Config())}
+	return site{e, kubernetes.NewForConfigOrDie(plane.Config()), cluster}
 }
 
 // exists reports whether the manifest's object exists.

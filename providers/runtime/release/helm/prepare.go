@@ -14,6 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // prepared holds a deployment whose chart has been rendered and checked. Exactly this output is installed, because a second rendering could
@@ -27,6 +28,12 @@ type prepared struct {
 	labels   map[string]string
 	// description goes into Helm's record.
 	description string
+	// volumes holds the volumes and Secrets that the manifest and the hooks declare.
+	volumes retainedvolumes.Revision
+	// checksRoom is true if the deployment is refused unless its volumes fit into the environment's storage.
+	checksRoom bool
+	// first is true if no revision of the release has succeeded.
+	first bool
 }
 
 // prepare renders and checks the chart, so that it is rejected before Helm writes anything.
@@ -37,6 +44,9 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	}
 	passed, err := c.review(ctx, r)
 	if err != nil {
+		return prepared{}, err
+	}
+	if err := c.guardDatabases(ctx, d.Databases, from, passed.objects); err != nil {
 		return prepared{}, err
 	}
 	if err := c.adapt(ctx, passed, d, from); err != nil {
@@ -57,6 +67,9 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 		l[labelPartlyChecked] = "true"
 	}
 	p := prepared{chart: recorded(r.Name, r.Version, r.AppVersion), manifest: m, values: d.Values, labels: l, description: d.Description}
+	p.volumes = declaredBy(passed.objects, passed.hooks)
+	p.checksRoom = c.component != "" && !from.stoppedWith(d.Labels) // Nothing may prevent a stop.
+	p.first = from.succeeded == nil
 	err = p.addHooks(passed.hooks, from, d.Content)
 	return p, err
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -175,20 +176,36 @@ func (h History) Stale() []int64 {
 
 var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
 
-// listRecords lists the records of a release. They are Secrets, of which only the metadata is read.
-func listRecords(ctx context.Context, m metadata.Interface, namespace, release string) (History, error) {
-	list, err := m.Resource(secrets).Namespace(namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(&metav1.LabelSelector{
-		MatchLabels: map[string]string{"owner": "helm", "name": release},
-	})})
+// listRecords lists the signed records of a release. They are Secrets, of which only the metadata is read. If there is none, and someone
+// else has installed a Helm release of the same name, it returns a [framework.NotOursError].
+func listRecords(ctx context.Context, m metadata.Interface, key RecordKey, p v1alpha1.ReleaseParameters) (History, error) {
+	o := recordsOf(p.ReleaseName)
+	list, err := m.Resource(secrets).Namespace(p.Namespace).List(ctx, o)
+	if err == nil {
+		err = checkComplete(list.ListMeta, o)
+	}
 	if err != nil {
-		return nil, errors.Wrapf(err, "cannot list the records of Helm release %s/%s", namespace, release)
+		return nil, errors.Wrapf(err, "cannot list the records of Helm release %s/%s", p.Namespace, p.ReleaseName)
 	}
 	var h History
+	foreign := false
 	for i := range list.Items {
-		h = append(h, RecordOf(list.Items[i].GetLabels(), list.Items[i].GetCreationTimestamp().Time))
+		secret := &list.Items[i]
+		r := recordIn(secret)
+		if key.hasSigned(p.Namespace, secret) {
+			h = append(h, r)
+		}
+		foreign = foreign || r.Identity.UID == "" && secret.Name == recordName(p.ReleaseName, r.Revision)
+	}
+	if foreign && len(h) == 0 {
+		return nil, &framework.NotOursError{What: "Helm release " + p.Namespace + "/" + p.ReleaseName, Want: p.Identity}
 	}
 	slices.SortFunc(h, func(a, b Record) int { return int(a.Revision - b.Revision) })
 	return h, nil
+}
+
+func recordIn(secret metav1.Object) Record {
+	return RecordOf(secret.GetLabels(), secret.GetCreationTimestamp().Time)
 }
 
 // RecordOf reads a record from the labels of its Secret.
@@ -219,8 +236,8 @@ func RecordOf(l map[string]string, created time.Time) Record {
 	}
 }
 
-// ReadHistory reads a release's records as the deployer of its namespace.
-func ReadHistory(ctx context.Context, t *clusterclient.Cluster, p v1alpha1.ReleaseParameters) (History, error) {
+// ReadHistory reads a release's signed records as the deployer of its namespace.
+func ReadHistory(ctx context.Context, t *clusterclient.Cluster, key RecordKey, p v1alpha1.ReleaseParameters) (History, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err
@@ -229,5 +246,5 @@ func ReadHistory(ctx context.Context, t *clusterclient.Cluster, p v1alpha1.Relea
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot create a client for the deployer ServiceAccount")
 	}
-	return listRecords(ctx, m, p.Namespace, p.ReleaseName)
+	return listRecords(ctx, m, key, p)
 }

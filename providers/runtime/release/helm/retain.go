@@ -1,7 +1,6 @@
 package helm
 
 import (
-	"fmt"
 	"slices"
 
 	helmrelease "helm.sh/helm/v3/pkg/release"
@@ -17,7 +16,7 @@ func (c *Client) Retain(revisions []int64) { c.retained = revisions }
 func (c *Client) retaining(s *storage.Storage) *storage.Storage {
 	d := retainingDriver{Driver: s.Driver}
 	for _, revision := range c.retained {
-		d.keys = append(d.keys, fmt.Sprintf("%s.%s.v%d", storage.HelmStorageType, c.name, revision))
+		d.keys = append(d.keys, recordName(c.name, revision))
 	}
 	return storage.Init(d)
 }

@@ -38,7 +38,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 	}
 	p := prepared{
 		chart: recorded(old.Chart.Metadata.Name, old.Chart.Metadata.Version, old.Chart.Metadata.AppVersion), manifest: m,
-		values: old.Config, labels: maps.Clone(labels), description: description,
+		values: old.Config, labels: maps.Clone(labels), description: description, volumes: declaredBy(objs, hooksIn(old)),
 	}
 	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked, labelClass, labelEgress} {
 		p.labels[label] = cmp.Or(old.Labels[label], Unset)

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/podsecurity"
 	"github.com/steading-dev/steading/providers/internal/quantitycheck"
 	"github.com/steading-dev/steading/providers/runtime/gateconfig"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // A stamp adds the environment's identity to each object and pod template that a chart renders, and rejects objects that an environment's
@@ -30,8 +31,10 @@ type stamp struct {
 	mapper    meta.RESTMapper
 	// stopped is true if the rendered workloads are scaled to zero.
 	stopped bool
-	// keepVolumes retains a component's volumes when it is uninstalled.
+	// keepVolumes retains a component's Secrets when it is uninstalled, even if it has no volume.
 	keepVolumes bool
+	// storage is the limit of the namespace's volumes.
+	storage resource.Quantity
 	// privileged is true if the namespace allows privileged pods.
 	privileged bool
 	// behindLogin is true if only the gate may reach the pods.
@@ -53,6 +56,7 @@ type stamp struct {
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin, class: p.Class}
 	s.egress = EgressDigest(p.Egress)
+	s.storage = p.Caps.Storage
 	if p.Component != nil {
 		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
 		s.keepVolumes = p.Component.KeepVolumes
@@ -117,6 +121,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if err := s.giveLevel(obj); err != nil {
 		return err
 	}
+	retainedvolumes.RetainInManifest(obj)
 	obj.SetNamespace(s.namespace)
 	if obj.GetKind() == "NetworkPolicy" {
 		// Remove the chart's egress rules. Network policies are additive, so these rules could only allow traffic that steading-egress
@@ -142,9 +147,12 @@ func isLongRunning(obj *unstructured.Unstructured) bool {
 	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
 }
 
-// helmRecord reports whether an object imitates a Helm record, which could falsify a release's history.
+// helmRecord reports whether an object imitates a Helm record by its labels, type or name.
 func helmRecord(obj *unstructured.Unstructured) bool {
-	return obj.GetKind() == kindSecret && (strings.HasPrefix(string(secretType(obj)), "helm.sh/") || strings.HasPrefix(obj.GetName(), "sh.helm.release."))
+	owner, _, _ := unstructured.NestedString(obj.Object, "metadata", "labels", "owner")
+	release, _, _ := unstructured.NestedString(obj.Object, "metadata", "labels", "name")
+	labeled := owner == "helm" && release != ""
+	return obj.GetKind() == kindSecret && (labeled || strings.HasPrefix(string(secretType(obj)), "helm.sh/") || strings.HasPrefix(obj.GetName(), "sh.helm.release."))
 }
 
 // secretType returns a Secret's type, or "" for other kinds.

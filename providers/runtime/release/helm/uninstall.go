@@ -5,12 +5,13 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"helm.sh/helm/v3/pkg/action"
+	helmrelease "helm.sh/helm/v3/pkg/release"
 	"helm.sh/helm/v3/pkg/storage/driver"
 
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// Uninstall deletes the release, except for objects that others own. A missing release is not an error.
+// Uninstall deletes the release, except for a component's volumes and for objects that others own. A missing release is not an error.
 func (c *Client) Uninstall() error {
 	last, err := c.cfg.Releases.Last(c.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
@@ -23,16 +24,20 @@ func (c *Client) Uninstall() error {
 	if err != nil {
 		return err
 	}
+	withHooks := c.runsDeleteHooks(last)
+	return c.retainAtUninstall(tried, func() error { return c.uninstall(tried, withHooks) })
+}
+
+func (c *Client) uninstall(tried []*helmrelease.Release, withHooks bool) (err error) {
 	if err := c.mergeIntoLast(tried); err != nil {
 		return err
 	}
 	if err := c.excludeRetained(tried[len(tried)-1]); err != nil {
 		return err
 	}
-	c.keepSecrets = c.keepVolumes
 	un := action.NewUninstall(c.cfg)
 	un.IgnoreNotFound, un.Timeout = true, OperationTimeout
-	un.DisableHooks = !c.runsDeleteHooks(last)
+	un.DisableHooks = !withHooks
 	deadline := time.Now().Add(deleteHookTimeout)
 	c.wait = HookWait{Progress: func(rollout.Progress) bool { return time.Now().Before(deadline) }}
 	if _, err = un.Run(c.name); err != nil && !un.DisableHooks {

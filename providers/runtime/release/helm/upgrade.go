@@ -15,6 +15,11 @@ func (c *Client) upgrade(p prepared) error {
 	if err != nil {
 		return err
 	}
+	return c.retainVolumes(tried, p, func() error { return c.replace(tried, p) })
+}
+
+// replace upgrades from the revisions in tried to p.
+func (c *Client) replace(tried []*helmrelease.Release, p prepared) (err error) {
 	cfg := *c.cfg
 	if cfg.Releases, err = c.comparedWith(tried); err != nil {
 		return err

@@ -47,6 +47,8 @@ type Progress struct {
 	// Restarted lists the services whose container the kubelet has restarted, and which are not ready yet. The name "" stands for the runtime
 	// or a component.
 	Restarted []string
+	// Settling is nil unless the rollout waits only for the delay after which a container without a ready check counts as ready.
+	Settling *Settling
 	// Reason and Message are set unless Done is true.
 	Reason  xpv2.ConditionReason
 	Message string
@@ -69,6 +71,9 @@ func (w Workloads) Evaluate(expected int, power steading.Power, now time.Time) (
 	}
 	if r.Done && len(w.services) > 0 {
 		r.Running = w.Running()
+	}
+	if err == nil && r.Reason == steading.ReasonRollingOut && !r.Missing && !r.Renew && power != steading.PowerStopped {
+		r.Settling, err = w.settling(now)
 	}
 	return r, err
 }
@@ -95,8 +100,8 @@ func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (
 		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts()), FullStarts: w.fullStarts()}, nil
 	}
 	for _, find := range []func(string, time.Time) (Progress, bool){
-		w.heldPods, w.rejectedPods, w.failedQuickStarts, w.unmountedVolumes, w.failedServices, w.failedPods, w.previousPods,
-		w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline, w.startingServices,
+		w.heldPods, w.rejectedPods, w.failedQuickStarts, w.unmountedVolumes, w.awaitedExpansion, w.failedServices, w.failedPods,
+		w.previousPods, w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline, w.startingServices,
 	} {
 		if r, found := find(waiting, now); found {
 			return r, nil
@@ -199,7 +204,8 @@ func rejectedPod(message string) Progress {
 func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
 	for _, pod := range podsOf(w.upcoming(), "") {
 		if v := podstate.Judge(&pod); v.Failing() {
-			return Progress{Failing: true, Reason: reasonOf(v), Message: strings.TrimSuffix(v.Message()+": "+OutOfMemory(pod, v.Container), ": ")}, true
+			message := strings.TrimSuffix(v.Message()+": "+OutOfMemory(pod, v.Container), ": ") + w.volumeAdvice(w.runtime, v)
+			return Progress{Failing: true, Reason: reasonOf(v), Message: message}, true
 		}
 	}
 	return Progress{}, false

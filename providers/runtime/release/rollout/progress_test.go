@@ -87,7 +87,7 @@ func TestRolloutStatus(t *testing.T) {
 		},
 		"VolumeDoesNotCome": {
 			reason: "that is a failure", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", unbound(time.Minute))}},
-			want: Progress{Failing: true, Reason: steading.ReasonUnschedulable, Message: "the pod cannot be scheduled: " + unboundMessage},
+			want: Progress{Failing: true, Reason: steading.ReasonVolumeUnbound, Message: "the pod cannot be scheduled: " + unboundMessage},
 		},
 		"Deadline": {
 			reason: "the Deployment gave up", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(func(d *appsv1.Deployment) {

@@ -45,10 +45,10 @@ func (w Workloads) failedQuickStarts(string, time.Time) (Progress, bool) {
 	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "preparing the volumes again"}, failed
 }
 
-// began returns the earliest time at which a running container's own command can have started. After a quick start, the container is
-// already running while it still waits for its dependencies. During that wait, began returns false.
+// began returns the earliest time at which a running container's own command can have started. The container may
+// already be running while it still waits for its dependencies. During that wait, began returns false.
 func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) (time.Time, bool) {
-	if !podstate.IsQuick(&pod) {
+	if !podstate.WaitsInContainer(&pod) {
 		return started, true
 	}
 	for _, d := range c.DependsOn {

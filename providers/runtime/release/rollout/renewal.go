@@ -51,11 +51,22 @@ func commandBegan(pods []corev1.Pod) time.Time {
 		for _, c := range pod.Status.ContainerStatuses {
 			switch {
 			case c.State.Running == nil, c.ContainerID == "", pod.Annotations[names.AnnotationHeld] != "":
-			case podstate.IsQuick(&pod):
-				return readySince([]corev1.Pod{pod})
+			case podstate.WaitsInContainer(&pod):
+				return readinessChanged(pod, c.State.Running.StartedAt.Time)
 			default:
 				return c.State.Running.StartedAt.Time
 			}
+		}
+	}
+	return time.Time{}
+}
+
+// readinessChanged returns when a pod became ready, or when it stopped being ready after its container had started. It returns zero if the
+// container has never been ready. A service may be unready only because it uses a leader's old IP address, and must then be restarted too.
+func readinessChanged(pod corev1.Pod, started time.Time) time.Time {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodReady && (c.Status == corev1.ConditionTrue || c.LastTransitionTime.After(started)) {
+			return c.LastTransitionTime.Time
 		}
 	}
 	return time.Time{}

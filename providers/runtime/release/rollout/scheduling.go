@@ -71,6 +71,7 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 	case isLost(w.previousPod(pod.Labels[names.LabelService]), now):
 		r.Message = cmp.Or(w.NoNode, lostMessage)
 	case strings.Contains(c.Message, "unbound immediate PersistentVolumeClaims"):
+		r.Reason = steading.ReasonVolumeUnbound
 		silent, patience = volumeQuiet, 0
 	case missingClaim.MatchString(c.Message):
 		patience = volumeQuiet

@@ -100,7 +100,7 @@ func (w Workloads) serviceStateOf(s steading.Service, d *appsv1.Deployment, own 
 func (s *serviceState) fromPod(w Workloads, service steading.Service, pod corev1.Pod, now time.Time) serviceState {
 	v := podstate.Judge(&pod)
 	if v.Failing() {
-		return s.fail(Progress{Reason: reasonOf(v), Message: failureOf(service, pod, v)})
+		return s.fail(Progress{Reason: reasonOf(v), Message: failureOf(service, pod, v) + w.volumeAdvice(service, v)})
 	}
 	var main corev1.ContainerStatus
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
@@ -119,7 +119,7 @@ func (s *serviceState) fromPod(w Workloads, service steading.Service, pod corev1
 	case v.State == podstate.Completed, v.State == podstate.Ready && service.Once:
 		s.State = steading.ServiceCompleted
 	case v.State == podstate.Ready:
-		s.State, s.Message = steading.ServiceRunning, OutOfMemory(pod, main)
+		s.State, s.Message = steading.ServiceRunning, cmp.Or(OutOfMemory(pod, main), outdatedFiles(&pod))
 	case hasBegun && check != nil:
 		left := setupTime(service) + time.Duration(check.WithinSeconds)*time.Second - now.Sub(began)
 		if left <= 0 {

@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -13,8 +14,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// volumesQuiet is how long a pod may wait for its volumes before events are read to find the cause.
-const volumesQuiet = 20 * time.Second
+// VolumesQuiet is how long a pod may wait for its volumes before events are read to find the cause.
+const VolumesQuiet = 20 * time.Second
 
 // lostDiskGuide is the section of the manual that explains how to replace an environment whose disk is lost.
 const lostDiskGuide = "docs/reference/volumes.md#a-volume-cannot-be-mounted"
@@ -22,31 +23,40 @@ const lostDiskGuide = "docs/reference/volumes.md#a-volume-cannot-be-mounted"
 // ExplainVolumes reports a volume that cannot be provisioned, attached or mounted, which only events show. It changes only the message and
 // does not mark the rollout as failing, because Kubernetes retries, often successfully.
 func (w Workloads) ExplainVolumes(r Progress, claims []corev1.PersistentVolumeClaim, now time.Time, read EventReader) (Progress, error) {
-	if r.Done || r.Missing || r.Reason != steading.ReasonRollingOut && r.Reason != steading.ReasonUnschedulable {
+	waits := r.Reason == steading.ReasonRollingOut || r.Reason == steading.ReasonUnschedulable || r.Reason == steading.ReasonVolumeUnbound
+	if r.Done || r.Missing || !waits {
 		return r, nil
 	}
 	for _, pod := range w.upcoming() {
-		if !awaitsSandbox(pod) || now.Sub(pod.CreationTimestamp.Time) < volumesQuiet {
-			continue
-		}
-		for _, c := range claims {
-			if c.Status.Phase != corev1.ClaimPending || !mounts(pod, c.Name) {
-				continue
-			}
-			if why, err := lastEvent(&c, read, "ProvisioningFailed"); why != "" || err != nil {
-				r.Message = fmt.Sprintf("volume %s of size %s cannot be provisioned: %s", c.Name, c.Spec.Resources.Requests.Storage(), why)
-				return r, err
-			}
-		}
-		if pod.Spec.NodeName == "" {
-			continue
-		}
-		if why, err := lastEvent(&pod, read, "FailedAttachVolume", "FailedMount"); why != "" || err != nil {
-			r.Message = mountFailure(why, pod.Spec.NodeName, claims)
+		if why, err := VolumeProblem(pod, claims, now, read); why != "" || err != nil {
+			r.Message = cmp.Or(why, r.Message)
 			return r, err
 		}
 	}
 	return r, nil
+}
+
+// VolumeProblem returns why a volume of a pod that has been waiting cannot be provisioned, attached or mounted, or "".
+func VolumeProblem(pod corev1.Pod, claims []corev1.PersistentVolumeClaim, now time.Time, read EventReader) (string, error) {
+	if !awaitsSandbox(pod) || now.Sub(pod.CreationTimestamp.Time) < VolumesQuiet {
+		return "", nil
+	}
+	for _, c := range claims {
+		if c.Status.Phase != corev1.ClaimPending || !mounts(pod, c.Name) {
+			continue
+		}
+		if why, err := lastEvent(&c, read, "ProvisioningFailed"); why != "" || err != nil {
+			return fmt.Sprintf("volume %s of size %s cannot be provisioned: %s", c.Name, c.Spec.Resources.Requests.Storage(), why), err
+		}
+	}
+	if pod.Spec.NodeName == "" {
+		return "", nil
+	}
+	why, err := lastEvent(&pod, read, "FailedAttachVolume", "FailedMount")
+	if why == "" {
+		return "", err
+	}
+	return mountFailure(why, pod.Spec.NodeName, claims), err
 }
 
 // awaitsSandbox reports whether a pod has no sandbox, which the kubelet creates after it has mounted the pod's volumes. A pod that has lost

@@ -27,8 +27,8 @@ var (
 	mention = regexp.MustCompile(`(?:^|[^\w/-]|\.\./|steading/blob/main/)((?:docs|contributing)/[\w/-]+\.(?:md|yaml|json|png)(?:#[\w-]+)?)`)
 )
 
-// unchecked lists the paths that are not checked: build outputs, and files that name pages of other source trees.
-var unchecked = []string{".git", ".local", "bin", "dist", "test/scenarios/docs/links", "test/upgrade/surface/names_test.go"}
+// unchecked lists the paths that are not checked: build outputs, and the tests of this check.
+var unchecked = []string{".git", ".local", "bin", "dist", "test/scenarios/docs/links"}
 
 func TestLinksLeadSomewhere(t *testing.T) {
 	for _, b := range broken(t, source) {

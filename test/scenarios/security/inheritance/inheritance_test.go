@@ -1,4 +1,4 @@
-// Package inheritance_test checks the network of every kind of environment that Steading derives from another. It needs no platform.
+// Package inheritance_test checks the network and the access of every kind of environment that Steading derives from another. It needs no platform.
 package inheritance_test
 
 import (
@@ -233,7 +233,9 @@ func claim(name, network string) []byte {
 		inEffect = `{"presets": ["go"]}`
 	}
 	return fmt.Appendf(nil, `{"metadata": {"name": %q, "namespace": "tenant-acme", "uid": %[1]q},
-		"spec": {"type": "runtime", "from": {"environment": "dev"}, "network": %s}, "status": {"egress": %s}}`, name, network, inEffect)
+		"spec": {"type": "runtime", "from": {"environment": "dev"}, "network": %s,
+			"expose": {"services": ["web"], "access": "Public", "routes": [{"host": "web", "path": "/hooks", "access": "Public"}]}},
+		"status": {"egress": %s}}`, name, network, inEffect)
 }
 
 func (a *apiServer) backup(export string) string {

@@ -11,10 +11,18 @@
     verbs:
     - create
     - get
+  - reason: only a restore of a missing key needs it
+    tests: providers/backup/transfer
+    verbs:
+    - patch
   - reason: only recovery kits need it
     tests: test/scenarios/backups
     verbs:
     - list
+  - reason: only the copies for a last backup need it
+    tests: test/scenarios/backups
+    verbs:
+    - watch
   resource: configmaps
   role: ClusterRole steading:backup-secrets
 - account: provider-backup
@@ -26,6 +34,10 @@
     verbs:
     - create
     - get
+  - reason: only a restore of a missing key needs it
+    tests: providers/backup/transfer
+    verbs:
+    - patch
   - reason: only recovery kits need it
     tests: test/scenarios/backups
     verbs:
@@ -34,6 +46,10 @@
     tests: providers/backup/lifetime
     verbs:
     - delete
+  - reason: only the copies for a last backup need it
+    tests: test/scenarios/backups
+    verbs:
+    - watch
   resource: secrets
   role: ClusterRole steading:backup-secrets
 - account: provider-backup
@@ -440,6 +456,10 @@
     tests: test/scenarios/backups
     verbs:
     - list
+  - reason: only the copies for a last backup need it
+    tests: test/scenarios/backups
+    verbs:
+    - delete
   resource: secrets
   role: Role steading-system/provider-backup
 - account: provider-backup
@@ -2233,6 +2253,14 @@
 - account: provider-runtime
   group: backup.steading.dev
   in: all namespaces
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
   names:
   - default
   rare:
@@ -2986,6 +3014,12 @@
 - account: provider-runtime
   group: backup.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: only a deletion that the garbage collector does not finish needs it
+    tests: providers/runtime/placement
+    verbs:
+    - delete
+    - list
   resource: finalexports
   role: Role steading-system/provider-runtime
   verbs:
@@ -3013,6 +3047,16 @@
   resource: enginenodes/status
   role: Role steading-system/provider-runtime
 - account: provider-runtime
+  group: engine.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only a deletion that the garbage collector does not finish needs it
+    tests: providers/runtime/placement
+    verbs:
+    - delete
+  resource: workloads
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
   group: rbac.authorization.k8s.io
   in: namespace steading-system
   rare:
@@ -3029,6 +3073,11 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: only a deletion that the garbage collector does not finish needs it
+    tests: providers/runtime/placement
+    verbs:
+    - delete
   resource: boundaries
   role: Role steading-system/provider-runtime
   verbs:
@@ -3080,6 +3129,11 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: only a deletion that the garbage collector does not finish needs it
+    tests: providers/runtime/placement
+    verbs:
+    - delete
   resource: edges
   role: Role steading-system/provider-runtime
   verbs:
@@ -3188,6 +3242,11 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: only a deletion that the garbage collector does not finish needs it
+    tests: providers/runtime/placement
+    verbs:
+    - delete
   resource: releases
   role: Role steading-system/provider-runtime
   verbs:

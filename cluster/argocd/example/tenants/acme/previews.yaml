@@ -30,6 +30,9 @@ spec:
         path: tenants/acme/preview
         kustomize:
           nameSuffix: -pr-{{ .number }}
+          # The annotation marks the environment as a preview, which gets no backups by default.
+          commonAnnotations:
+            steading.dev/pull-request: https://git.example.com/acme/shop/pulls/{{ .number }}
           patches:
           - target: {kind: Environment}
             patch: '[{"op": "add", "path": "/spec/repository/ref", "value": "{{ .head_sha }}"}]'

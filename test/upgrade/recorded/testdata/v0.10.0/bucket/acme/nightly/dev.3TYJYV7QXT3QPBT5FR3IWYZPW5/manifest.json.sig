@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MRk5K+D14ywNYXa2NLYneGCNvV4juyQ0lluCM1OIzDo=","signature":"R+X+74SHHUjsfuHbuNSXnf8ArdOg/PQXMFRB+0ZoTdaKHWgtNwtmxUUGmeQ0oxcK4hi0QRDjrJare9sXqAFKAg=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MRk5K+D14ywNYXa2NLYneGCNvV4juyQ0lluCM1OIzDo=","signature":"zZMNoffguwwTYh6pyZMQbM1+LvZ0KUuV7TXA7NswyvK3GHRI+E+UJdTN2r5PTQnGsfjJmwDpYqOTM7bfUidzAQ=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MRk5K+D14ywNYXa2NLYneGCNvV4juyQ0lluCM1OIzDo=","signature":"gNe6dIOxpFmgV2hmVXgH2tVg/w5gm5QEwMlAOmeUOKxqr17IpfacS39WuxAMC9jBJKjogNscrwVV1ifYnlnqCA=="}

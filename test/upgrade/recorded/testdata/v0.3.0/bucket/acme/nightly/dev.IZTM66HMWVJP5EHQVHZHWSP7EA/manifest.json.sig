@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"kIggruLWRNbVWWGwvG603kwSsoqq921GR0cQY/c1WuQ=","signature":"+7oeyqbz+ovNcGoh9GgCbxTFlKTHrFMj8pKDBFHLM77Z9DjKvB4BcoAcMRuYrPiUeoNSEL2ZEaMg2f/gUhW2Dg=="}

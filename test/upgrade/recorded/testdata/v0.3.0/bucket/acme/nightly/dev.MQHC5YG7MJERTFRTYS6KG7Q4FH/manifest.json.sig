@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"kIggruLWRNbVWWGwvG603kwSsoqq921GR0cQY/c1WuQ=","signature":"ne8w44uY1MKEWSQajYVhri0aIZ65tSYf2R0XagIW1xCE+iyCZnOqEE8UKDGaOsTkwoKx1To03CYlWwxk9GELCA=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"VdXczTFmep7d87E2pr7CzBL2OvPC2jI7P3BPb4EDgig=","signature":"qKFQSyZ0YTx2K0J2tqnQm4+kPjTT8Uaz2xISn2Jr9knjP3HtHfXjuGCyvwaqcwM9RQNalESy6SIaBAAe5xTIBw=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"VdXczTFmep7d87E2pr7CzBL2OvPC2jI7P3BPb4EDgig=","signature":"AQWsB62H+4Uzt8IOZebVZ/ZCaLRrRezddsGWV7qKL4qjTkkWETcQPXxkMgXk8itk52ZYvp837qWoJ8wiVj8WAw=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"ysLwpdPRjthOZsTO080goaXpqgpT2S3R+u8aLU7i7to=","signature":"ci8iVZkWeF2I6jfDpXyUJWwjRYxA3OTxtw9uipN4lYzWuQmr3zHv1LxgmvWeI7z+6uPg2mb7AXZnNs8duh+JAw=="}

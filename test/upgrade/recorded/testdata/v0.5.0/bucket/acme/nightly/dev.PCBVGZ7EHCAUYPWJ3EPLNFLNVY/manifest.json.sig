@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"ysLwpdPRjthOZsTO080goaXpqgpT2S3R+u8aLU7i7to=","signature":"up9KpjxCxzMGTWibITRCFejHAA9MNRMhaiap8q4vUCfUtJX+6i5XLq2vl6AhLI0aP7KgSQ39Kf38Dr0F9EbCBA=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"lmznORlCzreq1gLPiH409HkzdTgwmCp5ySF9oy6t9M4=","signature":"BKjLtbfvOMW03EvqjfNtQSg7vTfhkhqjCjEmLUFGdtuWPkpJr3oOKsTGag3jf3O7RQUrqa6A6eCBV9SySsL5Bw=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"lmznORlCzreq1gLPiH409HkzdTgwmCp5ySF9oy6t9M4=","signature":"pxtQ7WFKSiKqzt4d2t9Q51eHp3pdSSZXzRZ258f72lw4DcQg1A7TVBXF70IBxLUesZBTqXiQ2EVcEpVmnAzqAg=="}

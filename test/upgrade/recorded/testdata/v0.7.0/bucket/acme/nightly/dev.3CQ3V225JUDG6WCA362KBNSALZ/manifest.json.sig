@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"TJfo5ASGRnLwcN25aWpax2XsVwJBTj9KXhE1GqrTcMA=","signature":"DzhMaod3jfmrJoLN/wnEjSea9iiqu+Rq+eNBecbZjhmPGDFWfCiSTDyorRSGKVCufuZhMA7Cgloet7z3KPqfCQ=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"TJfo5ASGRnLwcN25aWpax2XsVwJBTj9KXhE1GqrTcMA=","signature":"0kvhvUQCjtKCgQ9j8YZbcNBAGieprDoYlfRRHTCe0SZRqIn/2xa84ZE3HtJycSw1tXqccAvDrv4b4dEMhg7YBQ=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"TJfo5ASGRnLwcN25aWpax2XsVwJBTj9KXhE1GqrTcMA=","signature":"xXxiik3Shik7TrHzJD06iHNZt9bSkPnTgC60ltS26TrjAxEq5oZOhLxyRmEWESio8AWHCAkS8DgMdKL5mTwMAQ=="}

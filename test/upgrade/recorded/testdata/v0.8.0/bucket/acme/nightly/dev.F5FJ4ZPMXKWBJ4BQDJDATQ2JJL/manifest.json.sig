@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"uGvcVymWYzzN5OVCBmkjh8rFIHBmtDIsAS1NmW6EWfs=","signature":"vMKx9WUGEDdsZHVu6yAfdwnZc5LRAcurPTrzOU36KEg2pCWfayczxEOJqnwJ9lB4y9QmQk0njsDYhQ9w7kYpBw=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"uGvcVymWYzzN5OVCBmkjh8rFIHBmtDIsAS1NmW6EWfs=","signature":"MdClA/zXoEUjh+6Ftuxe4l8r4UsE1/erc8ZOnl8X7qDtUrbKA3KC76sjZPz2Ju36LpBSeeSlXDYig137UlVfDg=="}

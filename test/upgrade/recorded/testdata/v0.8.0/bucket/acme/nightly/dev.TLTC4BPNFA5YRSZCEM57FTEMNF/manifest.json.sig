@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"uGvcVymWYzzN5OVCBmkjh8rFIHBmtDIsAS1NmW6EWfs=","signature":"+QYNbhzjymU3+znwcUylqx6q8NSyqdT8JuvnjhW6/LDsfaWL2YJkME5/OtLbJP1S5blbM5Em1f6d5fS+eK/9DA=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MQgoNZ0mRxTRgwwGswbHY4jd7zy0JceYT/ShZT1Feeg=","signature":"w9J+wuKQ13ciVwZsGXd7z48r7MOA0AEZodFiDlpDcTu5yo8DG+yaoa1fuZKqZI4FckzvI3R7qdc3dB2U5XknDg=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MQgoNZ0mRxTRgwwGswbHY4jd7zy0JceYT/ShZT1Feeg=","signature":"rzEk+vVA/bLTu9VaGyIOcLlQIORTDL0UzLRuKlRqxYeSZ+Jk+OVu8cPBFedCVZDGFOZQaHJYPJ/LQ+1zZBlMAA=="}

@@ -1,0 +1,1 @@
+{"algorithm":"ed25519","publicKey":"MQgoNZ0mRxTRgwwGswbHY4jd7zy0JceYT/ShZT1Feeg=","signature":"b3hPBtGrA3Jsz+zA1gbW/KLj87xFYtAItPWBYbUkJ/Kkc8QcBtfitAkk8xEsmPb/z1zT75sYAqaFF9Ul21nPCw=="}
