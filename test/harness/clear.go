@@ -12,7 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Clear deletes all claims and waits until the tenants are gone. It is for tests that inspect a whole platform.
+// Clear deletes all claims and waits until the tenants and the environments' namespaces are gone.
+// It is for tests that inspect a whole platform.
 func (s *Suite) Clear(t *testing.T) {
 	t.Helper()
 	Eventually(t, "no tenant is left", func(ctx context.Context) error {
@@ -37,4 +38,5 @@ func (s *Suite) Clear(t *testing.T) {
 		}
 		return errors.Join(left...)
 	})
+	awaitTerminatingNamespaces(t, s.Plane.Config(), names.LabelEnvironment)
 }

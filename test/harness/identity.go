@@ -30,18 +30,38 @@ func (s *Suite) CompositeUID(t *testing.T, tenant, environment string) string {
 	return p.Labels[names.LabelComposite]
 }
 
-// WantNothingOwned expects that no object of any kind is labelled with the composite's UID, except usage events.
+// WantNothingOwned expects that no object of any kind is labelled with the composite's UID, except usage events. It first waits for
+// the environment's namespace if that is terminating, because a namespace without pods and volumes outlives its claim.
 func WantNothingOwned(t *testing.T, cfg *rest.Config, uid string) {
 	t.Helper()
 	if uid == "" {
 		t.Fatal("no identity to look for")
 	}
+	awaitTerminatingNamespaces(t, cfg, names.LabelEnvironment+","+names.LabelComposite+"="+uid)
 	all := everything(t.Context(), t, cfg, metav1.ListOptions{LabelSelector: names.LabelComposite + "=" + uid})
 	for _, o := range all {
 		if o.kind != runtimev1.UsageEventKind {
 			t.Errorf("left behind: %s", o)
 		}
 	}
+}
+
+// awaitTerminatingNamespaces waits until no namespace that matches the label selector is terminating.
+func awaitTerminatingNamespaces(t *testing.T, cfg *rest.Config, selector string) {
+	t.Helper()
+	namespaces := metadata.NewForConfigOrDie(cfg).Resource(schema.GroupVersionResource{Version: "v1", Resource: "namespaces"})
+	Eventually(t, "no namespace is terminating", func(ctx context.Context) error {
+		all, err := namespaces.List(ctx, metav1.ListOptions{LabelSelector: selector})
+		if err != nil {
+			return err
+		}
+		for _, ns := range all.Items {
+			if ns.DeletionTimestamp != nil {
+				return fmt.Errorf("namespace %s still exists", ns.Name)
+			}
+		}
+		return nil
+	})
 }
 
 // ourNames are the substrings that mark an object as Steading's.

@@ -72,6 +72,12 @@ func Ours(obj client.Object, id v1alpha1.Identity, adoptFrom string) error {
 	return e
 }
 
+// LeftByPredecessor reports whether an object is being deleted, and belongs to an earlier environment with the same tenant and name.
+func LeftByPredecessor(obj client.Object, id v1alpha1.Identity) bool {
+	found, ok := IdentityOf(obj)
+	return ok && obj.GetDeletionTimestamp() != nil && found.Tenant == id.Tenant && found.Environment == id.Environment && found.UID != id.UID
+}
+
 // A NotOursError means that an object with the wanted name exists, but has another owner.
 type NotOursError struct {
 	// What names the existing object, by kind and name.

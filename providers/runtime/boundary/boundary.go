@@ -61,6 +61,7 @@ type external struct {
 	metadata metadata.Interface
 	mapper   deletionblockers.ResourceMapper
 	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
+	contents contentsClient
 	proxyLog egressproxy.ReportFunc
 
 	// Observe sets the following fields for Apply and Delete.
@@ -140,15 +141,12 @@ func (e *external) find(ctx context.Context, name string) (*corev1.Namespace, er
 func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (bool, error) {
 	p := mg.Spec.ForProvider
 	err := e.o.Claims.Ours(ctx, ns, p.Identity, framework.EnvironmentClaim(p.Claim))
-	var foreign *framework.NotOursError
 	switch {
 	case ns.DeletionTimestamp != nil && err == nil:
 		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, but not by Steading; it will be recreated after the deletion", ns.Name))
-	case ns.DeletionTimestamp != nil && errors.As(err, &foreign) && foreign.Found != nil && sameEnvironment(*foreign.Found, p.Identity):
-		f := deletionblockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
-		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
-		e.requeueFor(f)
-	case errors.As(err, &foreign):
+	case framework.LeftByPredecessor(ns, p.Identity):
+		e.awaitPredecessor(ctx, mg, ns)
+	case errors.As(err, new(*framework.NotOursError)):
 		framework.MarkNotReady(mg, steading.ReasonForeignNamespace, err.Error())
 	default:
 		return false, err
@@ -157,16 +155,17 @@ func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev
 	return true, nil
 }
 
-func sameEnvironment(a, b v1alpha1.Identity) bool {
-	return a.Tenant == b.Tenant && a.Environment == b.Environment
-}
-
-func predecessor(namespace string, f deletionblockers.Finding) string {
-	msg := fmt.Sprintf("namespace %s of a previous environment with the same name is still being deleted; the new namespace will be created afterwards", namespace)
+// awaitPredecessor reports the wait for the namespace of a deleted environment with the same name. That wait is normal, because the
+// namespace outlives its claim by a few seconds.
+func (e *external) awaitPredecessor(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) {
+	f := deletionblockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
+	e.requeueFor(f)
+	msg := fmt.Sprintf("namespace %s of a previous environment with the same name is still being deleted; the new namespace will be created afterwards", ns.Name)
 	if f.Blocked {
-		msg += ". " + f.Message(namespace)
+		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, msg+". "+f.Message(ns.Name))
+		return
 	}
-	return msg
+	framework.MarkNotReady(mg, xpv2.ReasonCreating, msg)
 }
 
 func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (framework.State, error) {
@@ -361,10 +360,17 @@ func (e *external) repair(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	return ensure.Force(ctx, e.client, fieldManager, todo...)
 }
 
-// Delete deletes the namespace once its Releases are gone.
+// Delete deletes the namespace once its Releases are gone, and then the namespace's volumes.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.Boundary) error {
 	ns := e.namespace
-	if ns == nil || ns.DeletionTimestamp != nil {
+	if ns == nil {
+		return nil
+	}
+	if ns.DeletionTimestamp != nil {
+		// A failure only costs time. It is expected once the namespace controller has deleted the deployer ServiceAccount.
+		if err := e.deleteVolumes(ctx, ns); err != nil {
+			e.o.Log.Debug("Leaving the volumes to the namespace controller", "boundary", mg.Name, "error", err)
+		}
 		return nil
 	}
 	if e.waiting {

@@ -252,6 +252,7 @@ func TestRefusesNamespaces(t *testing.T) {
 		"Another":           {reason: "another tenant's", ns: standing(other(v1alpha1.Identity{Tenant: "globex", Environment: "dev", UID: "x"})), want: steading.ReasonForeignNamespace, says: "globex/dev"},
 		"Predecessor":       {reason: "of an environment of the same name", ns: standing(other(old)), want: steading.ReasonForeignNamespace, says: "steading.dev/adopt-from: uid-old"},
 		"PredecessorLeaves": {reason: "of an environment of the same name that is being deleted", ns: standing(other(old), terminating(finalizersRemain)), want: steading.ReasonNamespaceBlocked, says: "example.com/hold"},
+		"PredecessorDrains": {reason: "of a predecessor that nothing blocks", ns: standing(other(old), terminating()), want: xpv2.ReasonCreating, says: "previous environment"},
 		"OursLeaves":        {reason: "deleted behind our back", ns: standing(terminating()), want: steading.ReasonNamespaceBlocked, says: "recreated after the deletion"},
 	}
 	for name, tc := range cases {
@@ -521,15 +522,16 @@ func pullSource() *corev1.Secret {
 }
 
 func leftovers() []runtime.Object {
-	left := func(apiVersion, kind, name string, finalizers ...string) runtime.Object {
-		return &metav1.PartialObjectMetadata{
-			TypeMeta:   metav1.TypeMeta{APIVersion: apiVersion, Kind: kind},
-			ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name, Finalizers: finalizers},
-		}
-	}
 	return []runtime.Object{
-		left("example.com/v1", "Widget", "w1"), left("example.com/v1", "Widget", "w2"), left("example.com/v1", "Widget", "w3"),
-		left("v1", "ConfigMap", "blocker", "example.com/hold"),
+		leftover("example.com/v1", "Widget", "w1"), leftover("example.com/v1", "Widget", "w2"), leftover("example.com/v1", "Widget", "w3"),
+		leftover("v1", "ConfigMap", "blocker", "example.com/hold"),
+	}
+}
+
+func leftover(apiVersion, kind, name string, finalizers ...string) runtime.Object {
+	return &metav1.PartialObjectMetadata{
+		TypeMeta:   metav1.TypeMeta{APIVersion: apiVersion, Kind: kind},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name, Finalizers: finalizers},
 	}
 }
 

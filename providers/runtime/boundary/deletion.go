@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/deletionblockers"
 )
 
-// observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, belongs to someone else, or
-// was abandoned.
+// observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone or drained, belongs to
+// someone else, or was abandoned.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	claim := framework.EnvironmentClaim(p.Claim)
@@ -57,6 +57,9 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	f := deletionblockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 	mg.Status.AtProvider.Blockers = f.Lines
 	e.requeueFor(f)
+	if !f.Blocked && e.drained(ctx, mg, ns) {
+		return framework.Missing, e.clearDeletionBlocked(ctx, mg)
+	}
 	if !f.Blocked {
 		return framework.Current, e.clearDeletionBlocked(ctx, mg)
 	}

@@ -1,8 +1,9 @@
 // Package boundary manages an environment's namespace with its quotas, limits, network policies and RBAC.
 //
 // It applies them server-side as field manager steading-runtime, and repairs drift. It rejects an existing namespace that does not carry
-// the environment's identity. On deletion it waits for the environment's Releases, deletes the namespace, and reports blockers until the
-// namespace is confirmed gone.
+// the environment's identity. On deletion it waits for the environment's Releases, and deletes the namespace and then its volumes. It
+// reports blockers until the namespace is gone, or has neither pods, volumes nor a blocker (drain.go). A new environment with the same name
+// waits for the rest of that deletion.
 //
 // An environment with an allowlist of hosts also gets an egress proxy in the namespace steading-egress (proxy.go), with the credentials from
 // the tenant's Secrets (credentials.go). The Boundary's condition Ready does not depend on the proxy, so that the proxy and the

@@ -56,6 +56,8 @@ func Setup(mgr ctrl.Manager, o framework.Options, clusterSet *clusterclient.Set)
 	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
 	watches = append(watches, clusterSet.Subscribe(&corev1.Pod{}, showsSidecars), clusterSet.Subscribe(&appsv1.ReplicaSet{}, showsSidecars))
 	watches = append(watches, trigger, clusterSet.Subscribe(&corev1.Pod{}, proxied), clusterSet.Subscribe(&appsv1.Deployment{}, proxied))
+	drains := draining(mgr.GetClient())
+	watches = append(watches, clusterSet.Subscribe(&corev1.Pod{}, drains), clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, drains))
 	return framework.Managed[*v1alpha1.Boundary]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o)
@@ -97,6 +99,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (framewo
 		return nil, err
 	}
 	e.client, e.cache, e.metadata, e.mapper, e.deployer = t.Client, t.Cache, t.Metadata, t.Mapper, t.Deployer
+	e.contents = contentsClientOf(t)
 	e.proxyLog = egressproxy.LogOf(t.Pods)
 	return e, e.readTask(ctx, c.cache, mg)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	metadataclient "k8s.io/client-go/metadata"
 	"k8s.io/client-go/metadata/fake"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -92,13 +94,14 @@ func newWorld(t *testing.T, metadata []runtime.Object, objs ...client.Object) *w
 	w.e = &external{
 		o: framework.Options{
 			Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour},
-			Claims: framework.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
+			Claims: framework.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(), Log: logging.NewNopLogger(),
 		},
 		system:     w,
 		dependents: framework.Dependents{Reader: w, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)}},
 		client:     w, cache: w,
 		metadata: fake.NewSimpleMetadataClient(ms, metadata...), mapper: versions{},
 	}
+	w.e.contents = func(context.Context, string) (metadataclient.Interface, error) { return w.e.metadata, nil }
 	return w
 }
 

@@ -72,7 +72,7 @@ func (c *cleaner) find(ctx context.Context, r v1alpha1.EdgeRemainderSpec) *lefto
 	return l
 }
 
-// findInside lists the leftovers in the environment's namespace. It skips a terminating namespace, which the Boundary waits for.
+// findInside lists the leftovers in the environment's namespace. It skips a terminating namespace, whose contents Kubernetes deletes.
 func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
 	if c.reach == nil {
 		return nil

@@ -2,6 +2,7 @@ package edge
 
 import (
 	"context"
+	"errors"
 	"net/netip"
 	"strings"
 	"testing"
@@ -280,6 +281,20 @@ func TestEdgeConditions(t *testing.T) {
 				}
 			},
 			exposed: "ForeignNamespace", certificate: "Issuing", says: "was not created by Steading",
+		},
+		"PredecessorsNamespace": {
+			reason: "the namespace of a deleted environment with the same name is no failure",
+			edge:   edge(func(e *v1alpha1.Edge) { e.Spec.ForProvider.Namespace = "acme-old" }),
+			world: func(w *world) {
+				ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-old", Finalizers: []string{"foregroundDeletion"}}}
+				earlier := edge().Spec.ForProvider.Identity
+				earlier.UID = "earlier"
+				framework.Stamp(ns, earlier)
+				if err := errors.Join(w.Create(context.Background(), ns), w.Delete(context.Background(), ns)); err != nil {
+					w.t.Fatal(err)
+				}
+			},
+			exposed: "Exposing", certificate: "Issuing", says: "namespace acme-old is not ready yet",
 		},
 		"NoDeployer": {
 			reason: "the account is not there yet",

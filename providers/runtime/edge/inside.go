@@ -95,7 +95,7 @@ func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 
 // refusePlace returns why the namespace is unusable, or nil.
 func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
-	if pl.namespace == nil {
+	if pl.namespace == nil || framework.LeftByPredecessor(pl.namespace, p.Identity) {
 		return problemf(steading.ReasonExposing, "namespace %s is not ready yet", p.Namespace), nil
 	}
 	if err := e.ours(ctx, pl.namespace, p); err != nil {

@@ -49,10 +49,11 @@ func newNamespaceLookup(clusterSet *clusterclient.Set) namespaceLookup {
 	}
 }
 
-// deployer returns a client for the namespace's deployer account, or nil if there is no such account.
+// deployer returns a client for the namespace's deployer account, or nil if there is no such account. It also returns nil if a
+// terminating namespace refuses to issue a token.
 func deployer(ctx context.Context, t *clusterclient.Cluster, namespace string) (client.Client, error) {
 	cfg, err := t.Deployer(ctx, namespace)
-	if kerrors.IsNotFound(err) {
+	if kerrors.IsNotFound(err) || kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	if err != nil {

@@ -131,8 +131,8 @@ func removesStage(t *testing.T, w *world) {
 		return client.IgnoreNotFound(err)
 	})
 	w.wantGone(t, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "shop-dev"}})
-	if err := edge.Get(t.Context(), client.ObjectKeyFromObject(namespace), namespace); !kerrors.IsNotFound(err) {
-		t.Errorf("the Application went before the namespace %s did: %v", namespace.Name, err)
+	if err := edge.Get(t.Context(), client.ObjectKeyFromObject(namespace), namespace); !kerrors.IsNotFound(err) && namespace.DeletionTimestamp == nil {
+		t.Errorf("the Application is gone, but namespace %s is not being deleted: %v", namespace.Name, err)
 	}
 	for _, name := range []string{"acme", "acme-prod"} {
 		w.wait(t, name, "is settled", func(a application) bool { return a.settled(revision) })
