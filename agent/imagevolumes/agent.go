@@ -34,7 +34,7 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 	// The checksum only distinguishes versions. It need not be cryptographic, because only this container can write there.
 	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", len(content), crc32.ChecksumIEEE(content)))
 	file := filepath.Join(volume, folder, "agent")
-	if info, err := os.Lstat(file); err == nil && info.Mode().IsRegular() && info.Size() == int64(len(content)) { //nolint:gosec // Our own file.
+	if isComplete(file, content) {
 		return folder, nil
 	}
 	const spare = 4
@@ -45,7 +45,13 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 	return folder, writeProgram(file, content)
 }
 
-// writeProgram replaces the file atomically, because all pods of an environment write it concurrently.
+func isComplete(file string, content []byte) bool {
+	info, err := os.Lstat(file) //nolint:gosec // Our own file.
+	return err == nil && info.Mode().IsRegular() && info.Size() == int64(len(content))
+}
+
+// writeProgram writes the file unless another pod does. All pods of a new environment call it at the same time, and each copy would have to
+// be flushed to the disk.
 func writeProgram(file string, content []byte) error {
 	// Clear the umask, because containers that run as different users add and remove agent versions in this directory.
 	before := syscall.Umask(0)
@@ -53,6 +59,16 @@ func writeProgram(file string, content []byte) error {
 	syscall.Umask(before)
 	if err != nil {
 		return err
+	}
+	dir, err := os.Open(filepath.Dir(file))
+	if err != nil {
+		return err
+	}
+	defer dir.Close() //nolint:errcheck // Nothing is written through this handle. Closing it releases the lock.
+	// Ignore the error: some network file systems do not support locks, and the write is atomic.
+	_ = syscall.Flock(int(dir.Fd()), syscall.LOCK_EX)
+	if isComplete(file, content) {
+		return nil
 	}
 	return atomicwriter.WriteFile(file, content, 0o755)
 }

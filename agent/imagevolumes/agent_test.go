@@ -28,3 +28,21 @@ func TestTheHomeKeepsTheNewestAgents(t *testing.T) {
 		t.Errorf("%d versions are kept, want the newest and two before it: %v", len(all), err)
 	}
 }
+
+func TestAnAgentThatAnotherPodHasWrittenIsNotReplaced(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "version", "agent")
+	var written []os.FileInfo
+	for range 2 {
+		if err := writeProgram(file, []byte("agent")); err != nil {
+			t.Fatal(err)
+		}
+		info, err := os.Stat(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		written = append(written, info)
+	}
+	if !os.SameFile(written[0], written[1]) {
+		t.Error("the second pod has written its own copy")
+	}
+}
