@@ -114,6 +114,8 @@ type Sent struct {
 
 // A Start is the part of a [Plan] that remains if an init container or an earlier pod has run the plan. It runs just before the container's command.
 type Start struct {
+	// Kept is [Plan.Kept], if no init container has run in the service's image.
+	Kept *[]string `json:"kept,omitempty"`
 	// Filled are the folders that must not be empty. Only a Plan can fill them.
 	Filled []string `json:"filled,omitempty"`
 	// Wait lists the services that must start first.

@@ -1,6 +1,6 @@
 // Command agent provides the functions that Steading needs inside a runtime's pod. It is statically linked, so that it runs in any image:
 //
-//	agent install FILE           copies itself to a volume that the pod's containers share
+//	agent install FILE [PLAN]    copies itself to a volume that the pod's containers share, and then acts like prepare-service
 //	agent clone URL REF FOLDER   clones a repository unless it exists, and checks out a changed ref
 //	agent credential get         acts as git's credential helper for that repository
 //	agent ssh HOST COMMAND       acts as git's ssh for that repository
@@ -116,6 +116,8 @@ func run(ctx context.Context, args []string) error {
 	switch {
 	case len(args) == 2 && args[0] == "install":
 		return install(self, args[1])
+	case len(args) == 3 && args[0] == "install":
+		return installAndPrepare(ctx, self, args[1], args[2])
 	case len(args) == 4 && args[0] == "clone":
 		return clone.Ensure(ctx, self, args[1], args[2], args[3])
 	case len(args) == 2 && args[0] == "credential":

@@ -24,6 +24,14 @@ var stopSignals = []os.Signal{syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT}
 // service would count as completed.
 var errStopped = errors.New("stopped before the command started")
 
+// installAndPrepare does the work of both init containers, for a plan that needs nothing from the service's image.
+func installAndPrepare(ctx context.Context, self, to, plan string) error {
+	if err := install(self, to); err != nil {
+		return err
+	}
+	return prepareService(ctx, plan)
+}
+
 func prepareService(ctx context.Context, argument string) error {
 	plan, err := service.Parse[service.Plan](argument)
 	if err != nil {
@@ -51,6 +59,11 @@ func start(ctx context.Context, argument string, command []string) error {
 	if err != nil {
 		return err
 	}
+	if plan.Kept != nil {
+		if err := checkVolumes(*plan.Kept); err != nil {
+			return err
+		}
+	}
 	ctx, restore := signal.NotifyContext(ctx, stopSignals...)
 	defer restore()
 	switch emptied, err := plan.Run(ctx, service.OwnDNS(), os.Stderr); {
@@ -62,6 +75,19 @@ func start(ctx context.Context, argument string, command []string) error {
 	default:
 		return service.Become(command)
 	}
+}
+
+// checkVolumes reports the image's VOLUMEs that are not among the kept paths, and exits the process if there are any. The command would
+// otherwise write data that is deleted with the container.
+func checkVolumes(kept []string) error {
+	mounts, err := imagevolumes.ReadMounts()
+	if err != nil {
+		return err
+	}
+	if missing := (imagevolumes.Job{Mounts: mounts}).Unmounted(kept); len(missing) > 0 {
+		return writeReport(imagevolumes.Report{Missing: missing})
+	}
+	return nil
 }
 
 func link(ctx context.Context, argument string) error {
