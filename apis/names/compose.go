@@ -67,6 +67,9 @@ func ComposePort(port int32) string { return "port-" + strconv.Itoa(int(port)) }
 // ComposeVariableKey is the key in [ComposeSecret] of a service's variable.
 func ComposeVariableKey(service, variable string) string { return "env." + service + "." + variable }
 
+// ComposeGroupKey is the key in [ComposeSecret] of a service's group of variables.
+func ComposeGroupKey(service string) string { return "group." + service }
+
 // ComposeFileKey returns the key of a file in [ComposeSecret]. source is the file's path in the repository, or its name in the compose
 // file.
 func ComposeFileKey(source string) string { return "file." + labelFor(source, 100, true) }

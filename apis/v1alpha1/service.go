@@ -2,6 +2,7 @@ package v1alpha1
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -381,6 +382,14 @@ type ServiceVariable struct {
 	// From selects the Secret or ConfigMap key that contains the value.
 	// +optional
 	From *KeyReference `json:"from,omitempty"`
+}
+
+// VariableGroupPrefix starts the name of an entry of a service's env whose key holds many variables. kubectl steading up writes such entries.
+const VariableGroupPrefix = "STEADING_GROUP_"
+
+// IsGroup reports whether the entry stands for a group of variables.
+func (v ServiceVariable) IsGroup() bool {
+	return v.From != nil && strings.HasPrefix(v.Name, VariableGroupPrefix)
 }
 
 // A File is a configuration file in a container.

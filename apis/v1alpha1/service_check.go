@@ -212,7 +212,7 @@ func (c *serviceCheck) mounts(m Service) {
 
 func (c *serviceCheck) variables(m Service) {
 	for _, v := range m.Env {
-		if strings.HasPrefix(v.Name, "STEADING_") {
+		if strings.HasPrefix(v.Name, "STEADING_") && (!v.IsGroup() || m.Name == runtimeName) {
 			c.refuse(m, "variables that begin with STEADING_ are set by the platform: rename %s", v.Name)
 		}
 		if slices.Contains(m.UnsetEnv, v.Name) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/variablegroup"
 	"github.com/steading-dev/steading/providers/runtime/stackpods"
 )
 
@@ -65,11 +66,13 @@ func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParam
 func (s *settings) pick(containers []steading.Container, objects map[steading.VariablesFrom]stackpods.Object) (problem error) {
 	s.containers = map[string]stackpods.Settings{}
 	var services []string
+	var repeats variablegroup.Repeats
 	size := bytesIn(s.variables) + bytesIn(s.credential)
 	for _, c := range containers {
 		found, err := stackpods.SettingsOf(c, objects)
 		size += found.Bytes()
-		if size > steading.MostServiceBytes {
+		repeats.Add(found.Variables)
+		if size-repeats.Exempt() > steading.MostServiceBytes {
 			problem = fmt.Errorf("the runtime and the services use more than %d KiB from Secrets and ConfigMaps, counting the data once for each container that uses it; %s: make them smaller",
 				steading.MostServiceBytes>>10, s.largest.describe())
 			break

@@ -48,6 +48,9 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		Container: c, parts: b.parts(c), env: b, facts: b.Facts[c.Name], settings: b.Settings[c.Name], resources: b.Site.raiseRequests(b.resourcesOf(c)),
 		secret: names.ServiceSettings(b.Tenant, c.Name), data: map[string][]byte{},
 	}
+	if p.settings.Env != nil {
+		p.Env = p.settings.Env
+	}
 	p.resolveAddresses()
 	p.resolveGeneratedSecrets()
 	if err := p.needsCommand(); err != nil {

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/variablegroup"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -25,6 +26,8 @@ type Object struct {
 type Settings struct {
 	// Variables are keyed by name, and Files by path.
 	Variables, Files map[string][]byte
+	// Env replaces the container's env. It is nil unless the container has a group of variables.
+	Env []steading.ServiceVariable
 	// Version is a digest of Variables and Files. It is salted with the objects' UIDs, so that users who see it cannot use it to guess a
 	// password.
 	Version string
@@ -72,10 +75,18 @@ func SettingsOf(s steading.Container, objects map[steading.VariablesFrom]Object)
 	for _, from := range s.EnvFrom {
 		maps.Copy(found.Variables, objects[from].Data)
 	}
-	for _, v := range s.Env {
+	env, grouped := variablegroup.Expand(s.Env, func(from steading.KeyReference) []byte { return objects[from.VariablesFrom].Data[from.Key] })
+	if slices.ContainsFunc(s.Env, steading.ServiceVariable.IsGroup) {
+		found.Env = env
+	}
+	for _, v := range env {
 		delete(found.Variables, v.Name)
 		pick(found.Variables, v.Name, v.From)
+		if v.IsGroup() {
+			refuse("key %s of %s %s is not a group of variables: run kubectl steading up again", v.From.Key, v.From.Kind, v.From.Name)
+		}
 	}
+	maps.Copy(found.Variables, grouped)
 	for _, f := range s.Files {
 		pick(found.Files, f.Path, f.From)
 	}
