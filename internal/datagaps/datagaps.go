@@ -100,15 +100,17 @@ func Lines(message string) []string {
 // DataOf returns the name of the omission for a container's data in a directory.
 func DataOf(container, dir string) string { return dataPrefix + container + " in " + dir }
 
-// loginVariable matches the names of the variables that hold a database's user or password.
 var loginVariable = regexp.MustCompile(`PASS|USER|AUTH`)
+
+// IsLoginVariable reports whether a variable's name suggests a database's user or password.
+func IsLoginVariable(name string) bool { return loginVariable.MatchString(name) }
 
 // Settings returns a digest of the parts of a spec that determine whether a store's server starts and accepts its password.
 func Settings(spec steading.EnvironmentSpec, store runtimev1.StoreReference) string {
 	var settings any
 	if c, ok := containerOf(spec, store); ok {
 		_, tag := databases.NameAndTag(c.Image)
-		logins := slices.DeleteFunc(slices.Clone(c.Env), func(v steading.ServiceVariable) bool { return !loginVariable.MatchString(v.Name) })
+		logins := slices.DeleteFunc(slices.Clone(c.Env), func(v steading.ServiceVariable) bool { return !IsLoginVariable(v.Name) })
 		settings = steading.Service{Name: c.Name, Image: tag, Command: c.Command, Args: c.Args, Env: logins, Files: c.Files}
 	}
 	for _, c := range spec.Components {

@@ -31,6 +31,11 @@ type Container struct {
 // reference matches the $(NAME) with which a claim inserts the value of a Secret.
 var reference = regexp.MustCompile(`\$\([A-Z][A-Z0-9_]*\)`)
 
+var settingVariable = regexp.MustCompile(`^(PGPORT|PGDATA|MYSQL_TCP_PORT|REDIS_ARGS|VALKEY_EXTRA_FLAGS|.*_AOF_ENABLED)$`)
+
+// Reads reports whether this package reads a variable even if the container's command does not mention it.
+func Reads(variable string) bool { return settingVariable.MatchString(variable) }
+
 // OfService returns the container of a service in a claim. The values in its Secrets are treated as unknown.
 func OfService(s steading.Service) Container {
 	c := Container{Image: s.Image, Variables: map[string]string{}}

@@ -15,6 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/power"
+	"github.com/steading-dev/steading/internal/variablegroup"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
 	"github.com/steading-dev/steading/kubectl/project/compose"
@@ -39,13 +40,16 @@ func (c *comparison) check(ctx context.Context, need containercmd.Need) error {
 		if now.Name != need.Service && (need.NoDeps || isDerived(c.stack, now.Name) || !slices.Contains(needed, now.Name)) {
 			continue
 		}
-		was := containerOf(c.stored, now.Name).Service
+		was := c.storedService(ctx, now.Name)
 		if was.Name == "" {
 			return c.refusal(need, now.Name, "the environment does not have "+now.Name)
 		}
 		keys := c.containerKeys(ctx, was, now)
 		if now.Name != need.Service {
 			keys = append(keys, c.processKeys(ctx, was, now, need.Files.Given())...)
+			if c.hasOtherGroup(now.Name) {
+				keys = append(keys, "environment")
+			}
 		}
 		if len(keys) > 0 {
 			slices.Sort(keys)
@@ -53,6 +57,29 @@ func (c *comparison) check(ctx context.Context, need containercmd.Need) error {
 		}
 	}
 	return nil
+}
+
+// storedService returns a service of the stored claim with an entry for each variable of its group. If the group is unreadable, the names
+// come from the project's files. The group's entry remains if the files no longer have all of them.
+func (c *comparison) storedService(ctx context.Context, name string) steading.Service {
+	s := containerOf(c.stored, name).Service
+	env, values := variablegroup.Expand(s.Env, func(from steading.KeyReference) []byte { return c.data(ctx, from.VariablesFrom)[from.Key] })
+	for i, v := range env {
+		if value, isGrouped := values[v.Name]; isGrouped {
+			env[i] = steading.ServiceVariable{Name: v.Name, Value: string(value)}
+		}
+	}
+	s.Env = env
+	if !losesVariables(s, c.stack) {
+		s.Env, _ = variablegroup.Expand(env, func(steading.KeyReference) []byte { return c.stack.Groups[name].Encode() })
+	}
+	return s
+}
+
+// hasOtherGroup reports whether the project's files give a service's group other variable names than the stored claim does.
+func (c *comparison) hasOtherGroup(service string) bool {
+	name := c.stack.Groups[service].EntryName()
+	return slices.ContainsFunc(containerOf(c.stored, service).Env, func(v steading.ServiceVariable) bool { return v.IsGroup() && v.Name != name })
 }
 
 func (c *comparison) refusal(need containercmd.Need, service, cause string) error {
@@ -86,8 +113,9 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 		"network_mode":      slices.Equal(was.Localhost, now.Localhost),
 		"shm_size":          was.ShmSize == now.ShmSize,
 		"resource limits":   was.Memory == now.Memory && equality.Semantic.DeepEqual(was.CPU, now.CPU),
-		// A variable that is no longer unset needs its value from the image, which is not available here.
-		"environment": !slices.ContainsFunc(was.UnsetEnv, needsImagesValue),
+		// A variable that is no longer unset needs its value from the image, which is not available here. A variable that has left
+		// an unreadable group cannot be unset, because its name is unknown.
+		"environment": !slices.ContainsFunc(was.UnsetEnv, needsImagesValue) && !slices.ContainsFunc(was.Env, steading.ServiceVariable.IsGroup),
 		"user":        now.User != "" || was.User == "",
 		"working_dir": now.WorkingDir != "" || was.WorkingDir == "",
 	})
@@ -166,9 +194,9 @@ func (c *comparison) value(plain string, from *steading.KeyReference) []byte {
 
 // definition returns the definition of a service for a one-off command. It includes all variables, changed or not, since a member cannot
 // read the stored ones.
-func (c *comparison) definition(service string) (*containercmd.Definition, error) {
+func (c *comparison) definition(ctx context.Context, service string) (*containercmd.Definition, error) {
 	d := &containercmd.Definition{Container: containerIn(c.stack, service), CommandIsEntrypoint: slices.Contains(c.stack.Entrypoints, service)}
-	for _, v := range containerOf(c.stored, service).Env {
+	for _, v := range c.storedService(ctx, service).Env {
 		if !slices.ContainsFunc(d.Env, func(now steading.ServiceVariable) bool { return now.Name == v.Name }) {
 			d.Variables = append(d.Variables, v.Name)
 		}

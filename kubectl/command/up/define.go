@@ -42,7 +42,7 @@ func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s pr
 	if len(c.unverified) > 0 {
 		terminal.Sayf(w.Err, "Note: the command uses the %s from the last \"up\", since you cannot read the Secret to compare them.", strings.Join(c.unverified, ", "))
 	}
-	return c.definition(need.Service)
+	return c.definition(ctx, need.Service)
 }
 
 // writtenName returns the name that a service of the claim has in the compose files, or "" if it has none. It also returns "" for a dev
@@ -88,7 +88,8 @@ func translateAsStored(ctx context.Context, need containercmd.Need, service stri
 		found, err := build.Inspect(ctx, image)
 		return found, err == nil
 	}
-	t, err := (&planner{Flags: flags, project: p, stored: e, images: storedImages(p, e), inspect: inspect, keepsServices: true}).translate()
+	pl := &planner{Flags: flags, project: p, stored: e, images: storedImages(p, e), inspect: inspect, keepsServices: true, groupsVariables: true}
+	t, err := pl.translate()
 	if err != nil {
 		return nil, err
 	}

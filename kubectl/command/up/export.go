@@ -122,6 +122,7 @@ func (o *Export) newPlanner(ctx context.Context, committed gitManifest) (*planne
 	if err != nil {
 		return nil, err
 	}
+	pl.groupsVariables = false
 	pl.recordsSources = true // The next run needs the records to recognize the images that do not come from the compose files.
 	if o.Check || o.Build.Never {
 		pl.keepStoredImages()

@@ -7,6 +7,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/generatedsecrets"
+	"github.com/steading-dev/steading/internal/variablegroup"
 	"github.com/steading-dev/steading/kubectl/project/compose"
 )
 
@@ -33,8 +34,12 @@ func settingsOf(c steading.Container, secret map[string][]byte) map[string]setti
 	if command := slices.Concat(c.Command, c.Args); len(command) > 0 {
 		all["command"] = setting{text: strings.Join(command, " ")}
 	}
-	for _, v := range c.Env {
+	env, grouped := variablegroup.Expand(c.Env, func(from steading.KeyReference) []byte { return secret[from.Key] })
+	for _, v := range env {
 		all["variable "+v.Name] = read(v.Value, v.From)
+	}
+	for name, value := range grouped {
+		all["variable "+name] = setting{text: string(value), inSecret: true}
 	}
 	for _, f := range c.Files {
 		all["file "+f.Path] = read(f.Content, f.From)

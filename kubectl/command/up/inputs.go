@@ -59,6 +59,7 @@ func (r *inputReader) readFor(ctx context.Context, p *project.Project, stored *s
 	return &planner{
 		Flags: flags, mode: r.mode, project: p, stored: stored, images: images, bystanders: bystanders, largest: largest, inspect: inspect, amend: r.Amend,
 		plugin:           r.Caller.PluginVersion,
+		groupsVariables:  !r.forGit() && !r.SecretOnly,
 		recordsSources:   r.DryRun != client.DryRunClient && r.Project == nil && !r.mode.inWatch(),
 		recordsSecretUse: r.DryRun != client.DryRunClient && r.Project == nil,
 	}, nil

@@ -40,6 +40,8 @@ type planner struct {
 	recordsSecretUse bool
 	// keepsServices is true if the translation is only compared with the stored claim, and is not deployed.
 	keepsServices bool
+	// groupsVariables is false for a claim that is deployed from git, because users supply the keys of its Secret one by one.
+	groupsVariables bool
 	// plugin is the version of this plugin.
 	plugin string
 	// storedSecret is the data of the services' Secret on the cluster. It is nil if the Secret was not read.
@@ -63,7 +65,7 @@ func (pl *planner) translate() (translation, error) {
 		stack = compose.Translate(p.Compose, compose.Options{
 			Tenant: client.TenantOf(e), Name: e.Name, Images: pl.images, Runtime: p.Runtime(), Expose: pl.Expose, Forwarded: pl.Watch || pl.InCI, Inspect: pl.inspect,
 			NoOutbound: pl.keepsServices || pl.SecretOnly || pl.blocksOutbound(),
-			OwnImages:  pl.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(pl.images)), pl.isImageGiven),
+			OwnImages:  pl.Build.OwnImages, Built: slices.DeleteFunc(slices.Collect(maps.Keys(pl.images)), pl.isImageGiven), GroupsVariables: pl.groupsVariables,
 		})
 	case len(pl.Expose) > 0:
 		return translation{}, errors.New("--expose names a service, but there is no compose file")
@@ -124,6 +126,17 @@ func (pl *planner) claim(t translation) (*steading.Environment, error) {
 		pl.amend(e)
 	}
 	return e, checkAddresses(spec, t.stack)
+}
+
+// groupedClaim is like [planner.claim], but first groups the variables of the stack's services. A service that would otherwise be unchanged
+// keeps its single entries, so that grouping alone never causes a deployment.
+func (pl *planner) groupedClaim(t translation) (*steading.Environment, error) {
+	e, err := pl.claim(t)
+	if err != nil || len(t.stack.Groups) == 0 {
+		return e, err
+	}
+	t.stack.GroupVariables(changedContainers(pl.stored, e), pl.storedSecret)
+	return pl.claim(t)
 }
 
 // withFiles returns the backup settings with the given value of files, or nil if they are then empty.

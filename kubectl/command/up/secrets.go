@@ -60,13 +60,21 @@ func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.St
 	for _, service := range e.Spec.Services {
 		alone := steading.EnvironmentSpec{Services: []steading.Service{service}}
 		for _, reference := range compose.References(alone, s.prefix+names.ComposeSecret(s.of.Name)) {
-			if _, found := stack.Secret[reference.Key]; !found {
+			_, found := stack.Secret[reference.Key]
+			if !found || reference.Key == names.ComposeGroupKey(service.Name) && losesVariables(service, stack) {
 				return fmt.Errorf("%s uses secret values that the project's files no longer provide, and your Secret can only be replaced as a whole: "+
 					"restore its env_file, pass its compose file with -f, or include it in this \"up\"", service.Name)
 			}
 		}
 	}
 	return nil
+}
+
+// losesVariables reports whether a service's entry for a group stands for variables that the stack's group does not have.
+func losesVariables(s steading.Service, stack *compose.Stack) bool {
+	return slices.ContainsFunc(s.Env, func(v steading.ServiceVariable) bool {
+		return v.IsGroup() && stack.Groups[s.Name].IsMissingVariablesOf(v)
+	})
 }
 
 func (s composeSecrets) ref(name string) client.Ref { return applyenv.SecretRef(s.of, name) }

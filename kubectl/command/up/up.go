@@ -186,9 +186,12 @@ func (op *operation) plan(ctx context.Context, pl *planner, t translation, secre
 	}
 	pl.storedSecret = storedSecret
 	op.sender.folder.fit(t.stack, pl.stored)
-	e, err := pl.claim(t)
+	e, err := pl.groupedClaim(t)
 	if err != nil {
 		return nil, err
+	}
+	if secrets.prefix == "" { // A member's keys have no revisions, so copies of the environment may refer to any of them.
+		t.stack.DropUnused(e.Spec)
 	}
 	op.sender.folder.remember(e)
 	if err := secrets.checkComplete(e, t.stack); err != nil {

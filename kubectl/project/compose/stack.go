@@ -10,6 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/variablegroup"
 )
 
 // A Stack is the result of translating a project.
@@ -18,6 +19,8 @@ type Stack struct {
 	Spec steading.EnvironmentSpec
 	// Secret holds the values that the services refer to. The caller stores them in the Secret named by [names.ComposeSecret].
 	Secret map[string][]byte
+	// Groups holds the variables that [Stack.GroupVariables] can store in one key, by the service's name in the claim.
+	Groups map[string]variablegroup.Group
 	// RuntimeSecret holds the runtime's secret variables. The caller stores them in the Secret named by [names.ComposeRuntimeSecret].
 	RuntimeSecret map[string][]byte
 	// Names maps each compose service name to its name in the claim.
@@ -44,7 +47,7 @@ type Stack struct {
 func NewStack(environment string) *Stack {
 	return &Stack{
 		environment: environment, Secret: map[string][]byte{}, RuntimeSecret: map[string][]byte{}, Names: map[string]string{}, VolumeNames: map[string]string{},
-		Dumps: map[string]Dump{},
+		Dumps: map[string]Dump{}, Groups: map[string]variablegroup.Group{},
 	}
 }
 
@@ -65,12 +68,13 @@ func (s *Stack) storeInSecret(key string, value []byte) *steading.KeyReference {
 	return &steading.KeyReference{VariablesFrom: steading.VariablesFrom{Kind: "Secret", Name: names.ComposeSecret(s.environment)}, Key: key}
 }
 
-// dropUnused removes the Secret keys that only the runtime referred to.
-func (s *Stack) dropUnused() {
-	used := References(s.Spec, names.ComposeSecret(s.environment))
-	maps.DeleteFunc(s.Secret, func(key string, _ []byte) bool {
-		return !slices.ContainsFunc(used, func(r *steading.KeyReference) bool { return r.Key == key })
-	})
+// DropUnused removes the keys of s.Secret that spec does not refer to.
+func (s *Stack) DropUnused(spec steading.EnvironmentSpec) {
+	used := map[string]bool{}
+	for _, reference := range References(spec, names.ComposeSecret(s.environment)) {
+		used[reference.Key] = true
+	}
+	maps.DeleteFunc(s.Secret, func(key string, _ []byte) bool { return !used[key] })
 }
 
 // VersionSecretKeys renames the keys in s.Secret so that none overwrites a different value in stored, the Secret's current data. A changed

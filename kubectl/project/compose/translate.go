@@ -33,6 +33,8 @@ type Options struct {
 	OwnImages bool
 	// NoOutbound is true if the services can connect to nothing outside the environment. Internal networks require that.
 	NoOutbound bool
+	// GroupsVariables is true if the caller uses [Stack.GroupVariables]. The limits then apply to the result of that call.
+	GroupsVariables bool
 	// Inspect fetches an image's configuration. Default: no registry is queried.
 	Inspect Inspect
 }
@@ -98,7 +100,10 @@ func Translate(p *Project, o Options) *Stack {
 	t.expose(services)
 	t.backup()
 	t.topKeys()
-	t.dropUnused()
+	t.DropUnused(t.Spec) // Only the runtime referred to these keys.
+	if o.GroupsVariables {
+		t.findGroups()
+	}
 	t.limits()
 	return t.Stack
 }
@@ -172,11 +177,12 @@ func (t *translation) limits() {
 	if n := len(t.Spec.Volumes); n > steading.MostVolumes {
 		t.Report.Add(Refused, "", "volumes", fmt.Sprintf("there are %d volumes, but an environment may have at most %d: combine some volumes, and mount their directories with volume.subpath", n, steading.MostVolumes))
 	}
-	if size := sizeOf(t.Secret) + sizeOf(t.RuntimeSecret); size > steading.MostServiceBytes {
+	grouped, exempt := t.grouped()
+	if size := sizeOf(grouped.Secret) + sizeOf(t.RuntimeSecret) - exempt; size > steading.MostServiceBytes {
 		t.Report.Add(Refused, "", "secrets", fmt.Sprintf("files and secret values total %d KiB, but the maximum is %d KiB: put large files into an image",
 			(size+1023)>>10, steading.MostServiceBytes>>10))
 	}
-	spec := *t.Spec.DeepCopy()
+	spec := grouped.Spec
 	if spec.Runtime != nil {
 		spec.Runtime.Image = cmp.Or(spec.Runtime.Image, "not-built-yet")
 	}
