@@ -317,7 +317,7 @@ func (w *walk) file(parent int, base, name string) error {
 	case kindOf(stat) != unix.S_IFREG:
 		return errReplaced
 	case postpones && stat.Size > hugeFile && !w.huge[stat.Ino] && !settled(stat, busyPeriod):
-		w.postponedAt = time.Now()
+		w.postpone(stat)
 		return nil
 	case postpones && stat.Size > largeFile && (!sure || w.huge[stat.Ino]):
 		return nil

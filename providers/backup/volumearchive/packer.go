@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // A Mode describes what may happen to a volume during a pass.
@@ -38,9 +40,9 @@ type Packer struct {
 	passes   int
 	hasLarge bool
 	keepBusy bool
-	// huge holds the inode numbers of the huge files that were written. postponedAt is when a huge file was last skipped.
-	huge        map[uint64]bool
-	postponedAt time.Time
+	// huge holds the inode numbers of the huge files that were written. lastChange is the latest change of a huge file that was skipped.
+	huge       map[uint64]bool
+	lastChange time.Time
 }
 
 // NewPacker returns a Packer for a full archive. An exclude pattern with a slash is matched against the path from the root, and any other
@@ -62,14 +64,22 @@ func (p *Packer) HasLargeFiles() bool { return p.hasLarge }
 // AwaitPostponed waits until the huge files that a [Live] pass has skipped can be copied, unless they were modified again. It reports
 // whether there are such files.
 func (p *Packer) AwaitPostponed(ctx context.Context) bool {
-	if p.postponedAt.IsZero() {
+	if p.lastChange.IsZero() {
 		return false
 	}
 	select {
 	case <-ctx.Done():
-	case <-time.After(time.Until(p.postponedAt.Add(busyPeriod + grain))):
+	case <-time.After(time.Until(p.lastChange.Add(busyPeriod + grain))):
 	}
 	return true
+}
+
+// postpone records that a pass has skipped a huge file. A ctime in the future counts as now, which limits the wait to busyPeriod.
+func (p *Packer) postpone(stat *unix.Stat_t) {
+	age := max(0, time.Since(time.Unix(stat.Ctim.Unix())))
+	if changed := time.Now().Add(-age); changed.After(p.lastChange) {
+		p.lastChange = changed
+	}
 }
 
 // Pass writes the changes since the last pass, and returns their approximate size in bytes. Zero means that the archive matches the volume

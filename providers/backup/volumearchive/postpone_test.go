@@ -3,7 +3,10 @@ package volumearchive
 import (
 	"bytes"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"golang.org/x/sys/unix"
 
 	"github.com/steading-dev/steading/test/harness/slow"
 )
@@ -38,5 +41,26 @@ func TestLivePassesCopyAHugeFileAtMostOnce(t *testing.T) {
 	time.Sleep(liveGrain + grain)
 	if copies(p, Live) != 0 || copies(p, Frozen) != 1 {
 		t.Error("a file that has changed again must be left to the pause")
+	}
+}
+
+func TestTheWaitForAHugeFileCountsFromItsLastChange(t *testing.T) {
+	for name, tc := range map[string]struct {
+		ages []time.Duration
+		want time.Duration
+	}{
+		"almost settled":    {[]time.Duration{4 * time.Second}, time.Second},
+		"the newest of two": {[]time.Duration{time.Second, 4 * time.Second}, 4 * time.Second},
+		"in the future":     {[]time.Duration{-3 * time.Second}, busyPeriod},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			p, began := &Packer{}, time.Now()
+			for _, age := range tc.ages {
+				p.postpone(&unix.Stat_t{Ctim: unix.NsecToTimespec(began.Add(-age).UnixNano())})
+			}
+			if !p.AwaitPostponed(t.Context()) || time.Since(began) != tc.want+grain {
+				t.Errorf("%s: waited %s, want %s", name, time.Since(began), tc.want+grain)
+			}
+		})
 	}
 }
