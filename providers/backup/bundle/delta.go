@@ -1,6 +1,7 @@
 package bundle
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -43,12 +44,51 @@ func (p patchedReader) Read(b []byte) (int, error) {
 
 func (p patchedReader) Close() error { return cmp.Or(p.stored.Close(), p.patched.Close()) }
 
-// verifyDelta applies a delta whose file and base are intact, and checks the result.
+// verifyDelta verifies a delta, its base, and the result of applying the delta. The delta is applied to the base while the base is
+// verified, so that the base is downloaded and decompressed only once.
 func (b *Bundle) verifyDelta(ctx context.Context, a Artifact) error {
-	content, err := b.Content(ctx, a)
+	if err := b.verifyContent(ctx, a, io.Discard); err != nil {
+		return b.attribute(a, err)
+	}
+	out, in := io.Pipe()
+	ofBase := make(chan error, 1)
+	go func() {
+		buffered := bufio.NewWriterSize(optionalWriter{in}, pipeBufferSize)
+		err := b.verifyContent(ctx, *a.Base, buffered)
+		in.CloseWithError(cmp.Or(err, buffered.Flush()))
+		ofBase <- err
+	}()
+	opened := false
+	ofResult := b.verifyPatched(ctx, a, func() (io.ReadCloser, error) {
+		if opened { // The delta returns to an earlier part of the base.
+			return b.storedContent(ctx, *a.Base)
+		}
+		opened = true
+		return readCloser{bufio.NewReaderSize(out, pipeBufferSize), out}, nil
+	})
+	_ = out.Close()
+	// A damaged base also causes a wrong result, so its error takes precedence.
+	return cmp.Or(b.attribute(*a.Base, <-ofBase), b.attribute(a, ofResult))
+}
+
+// pipeBufferSize is large, because each read of a pipe switches between two goroutines.
+const pipeBufferSize = 512 << 10
+
+// An optionalWriter discards its input once the pipe's reader is closed, because a delta need not read its base to the end.
+type optionalWriter struct{ pipe *io.PipeWriter }
+
+func (w optionalWriter) Write(b []byte) (int, error) {
+	_, _ = w.pipe.Write(b)
+	return len(b), nil
+}
+
+// verifyPatched applies a delta whose file is intact, and checks the result.
+func (b *Bundle) verifyPatched(ctx context.Context, a Artifact, openBase func() (io.ReadCloser, error)) error {
+	stored, err := b.storedContent(ctx, a)
 	if err != nil {
 		return err
 	}
+	content := Patch(ctx, stored, openBase, a.Patched())
 	defer func() { _ = content.Close() }()
 	invalid := checkData(a, content)
 	// A wrong result or a broken connection also causes invalid content, so the read error takes precedence.

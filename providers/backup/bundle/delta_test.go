@@ -1,10 +1,15 @@
 package bundle
 
 import (
+	"bytes"
+	"compress/gzip"
 	"context"
+	"crypto/rand"
 	"errors"
 	"io"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/steading-dev/steading/providers/backup/delta"
@@ -21,5 +26,81 @@ func TestPatchStopsWhenItsContextIsCancelled(t *testing.T) {
 	}, delta.Result{Size: 400})
 	if result, err := io.ReadAll(patched); string(result) != "base" || !errors.Is(err, context.Canceled) {
 		t.Errorf("got %q, %v", result, err)
+	}
+}
+
+const dump = "commands/db.gz.age"
+
+func compressed(data []byte) []byte {
+	var file bytes.Buffer
+	w := must(gzip.NewWriterLevel(&file, gzip.NoCompression))
+	must(w.Write(data))
+	check(w.Close())
+	return file.Bytes()
+}
+
+// counting counts the bytes that are read from a bucket.
+type counting struct {
+	memory
+	read *atomic.Int64
+}
+
+func (c counting) Get(ctx context.Context, key string) (io.ReadCloser, error) {
+	file, err := c.memory.Get(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	return readCloser{io.TeeReader(file, c), file}, nil
+}
+
+func (c counting) Write(b []byte) (int, error) {
+	c.read.Add(int64(len(b)))
+	return len(b), nil
+}
+
+// withDelta returns the bundle id, which stores data as a delta against the base in the bundle otherID.
+func withDelta(base, data []byte) (*Bundle, counting) {
+	ctx, keys, files := context.Background(), newKeys(), counting{memory{}, &atomic.Int64{}}
+	to := []string{keys.Recipient()}
+	seal := func(id string, a Artifact) *Bundle {
+		check(Seal(ctx, files, keys, Manifest{Info: Info{ID: id, TenantUID: "ours", Recipients: to}, Artifacts: []Artifact{a}}))
+		return must(Open(ctx, files, keys, id))
+	}
+	first := seal(otherID, must(PutArtifact(ctx, files, otherID, Artifact{Path: dump}, to, compressed(base))))
+	var signature, commands bytes.Buffer
+	check(must(delta.Sign(bytes.NewReader(base))).Write(&signature))
+	digest := must(delta.Encode(&commands, must(delta.ReadBase(&signature)), bytes.NewReader(data)))
+	a := must(PutArtifact(ctx, files, id, Artifact{Path: dump}, to, compressed(commands.Bytes())))
+	a.DataSize = int64(len(data))
+	a.PatchedSHA256 = digest
+	a.Base = new(first.FullCopy(first.Artifacts[0]))
+	b := seal(id, a)
+	files.read.Store(0)
+	return b, files
+}
+
+func TestTheBaseOfADeltaIsVerifiedInOneRead(t *testing.T) {
+	base := must(io.ReadAll(io.LimitReader(rand.Reader, 8<<20)))
+	for name, tc := range map[string]struct {
+		data  []byte
+		reads int64
+	}{
+		"the whole base":        {slices.Concat(base, []byte("a new row")), 1},
+		"the start of the base": {base[:1<<20], 1},
+		"nothing of the base":   {[]byte("a new row"), 1},
+		"the base with a jump":  {slices.Concat(base, base), 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, files := withDelta(base, tc.data)
+			check(b.Verify(t.Context()))
+			if reads := files.read.Load() / int64(len(base)); reads != tc.reads {
+				t.Errorf("the base was read %d times, want %d", reads, tc.reads)
+			}
+			file := files.memory[Key(otherID, dump)]
+			file[len(file)-1] ^= 1
+			if damaged, _ := errors.AsType[damagedError](b.Verify(t.Context())); damaged.key != Key(otherID, dump) {
+				t.Errorf("after damage to the end of the base, the damaged file is %q", damaged.key)
+			}
+		})
 	}
 }

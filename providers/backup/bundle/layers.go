@@ -176,10 +176,12 @@ func (b *Bundle) storedContent(ctx context.Context, layer Artifact) (io.ReadClos
 		_ = file.Close()
 		return nil, fmt.Errorf("%s: %w", layer.name(), err)
 	}
-	return struct {
-		io.Reader
-		io.Closer
-	}{plain, file}, nil
+	return readCloser{plain, file}, nil
+}
+
+type readCloser struct {
+	io.Reader
+	io.Closer
 }
 
 // UnsealedFileKey returns the key of a file whose bundle has no manifest yet.

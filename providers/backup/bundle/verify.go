@@ -14,48 +14,62 @@ import (
 // Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, applies deltas,
 // and checks the paths in archives.
 func (b *Bundle) Verify(ctx context.Context) error {
-	check := b.verifyContent
-	if ReasonOf(b.Opens(ctx)) == WrongKey {
-		check = b.verifyDigest
-	}
-	for _, a := range b.layers() {
-		switch err := check(ctx, a); {
-		case ReasonOf(err) == BundleDamaged:
-			return damagedError{key: b.KeyOf(a), error: err}
-		case err != nil:
+	opens := ReasonOf(b.Opens(ctx)) != WrongKey
+	for _, a := range b.Artifacts {
+		if err := b.verifyArtifact(ctx, a, opens); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (b *Bundle) verifyContent(ctx context.Context, a Artifact) error {
-	err := b.stream(ctx, a, func(plain io.Reader) error {
-		if err := checkContent(a, plain); err != nil {
+// verifyArtifact verifies an artifact and its base. opens is false if the keys cannot decrypt them, so that only digests can be checked.
+func (b *Bundle) verifyArtifact(ctx context.Context, a Artifact, opens bool) error {
+	if opens && a.IsDelta() {
+		return b.verifyDelta(ctx, a)
+	}
+	for _, layer := range a.Layers() {
+		var err error
+		if opens {
+			err = b.verifyContent(ctx, layer, io.Discard)
+		} else {
+			err = b.verifyDigest(ctx, layer)
+		}
+		if err != nil {
+			return b.attribute(layer, err)
+		}
+	}
+	return nil
+}
+
+// attribute adds the key of a layer's file to an error that reports damage, for [MarkDamage].
+func (b *Bundle) attribute(layer Artifact, err error) error {
+	if ReasonOf(err) == BundleDamaged {
+		return damagedError{key: b.KeyOf(layer), error: err}
+	}
+	return err
+}
+
+// verifyContent verifies one file, and copies its decompressed data to w.
+func (b *Bundle) verifyContent(ctx context.Context, a Artifact, w io.Writer) error {
+	return b.stream(ctx, a, func(plain io.Reader) error {
+		if err := checkContent(a, plain, w); err != nil {
 			return refuse(BundleInvalid, "%v", err)
 		}
 		return nil
 	})
-	if err != nil || !a.IsDelta() {
-		return err
-	}
-	return b.verifyDelta(ctx, a)
 }
 
-func checkContent(a Artifact, plain io.Reader) error {
-	if !strings.HasSuffix(a.Path, ".gz.age") {
-		return nil
+func checkContent(a Artifact, data io.Reader, w io.Writer) (err error) {
+	if strings.HasSuffix(a.Path, ".gz.age") {
+		data, err = blockgzip.NewReader(data)
 	}
-	data, err := blockgzip.NewReader(plain)
-	if err != nil {
-		return err
+	if err == nil && !a.IsDelta() {
+		err = checkData(a, io.TeeReader(data, w))
 	}
-	if !a.IsDelta() {
-		if err := checkData(a, data); err != nil {
-			return err
-		}
+	if err == nil {
+		_, err = io.Copy(w, data)
 	}
-	_, err = io.Copy(io.Discard, data)
 	return err
 }
 
