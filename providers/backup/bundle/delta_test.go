@@ -104,3 +104,17 @@ func TestTheBaseOfADeltaIsVerifiedInOneRead(t *testing.T) {
 		})
 	}
 }
+
+func TestATrustedBaseIsNotRead(t *testing.T) {
+	base := must(io.ReadAll(io.LimitReader(rand.Reader, 1<<20)))
+	b, files := withDelta(base, base)
+	b = b.Trusting(func(Artifact) bool { return true })
+	if err := b.Verify(t.Context()); err != nil || files.read.Load() >= int64(len(base)) {
+		t.Errorf("read %d bytes, and got %v", files.read.Load(), err)
+	}
+	file := files.memory[Key(id, dump)]
+	file[len(file)-1] ^= 1
+	if err := b.Verify(t.Context()); ReasonOf(err) != BundleDamaged {
+		t.Errorf("with a damaged delta: %v", err)
+	}
+}

@@ -21,7 +21,7 @@ func (m *Meter) Attach(b *Bundle) *Bundle {
 	m.reached = map[string]int64{}
 	m.read = 0
 	m.total = 0
-	for _, a := range b.layers() {
+	for _, a := range b.VerifiedLayers() {
 		m.reached[b.KeyOf(a)] = 0
 		m.total += a.Size
 	}
@@ -30,7 +30,7 @@ func (m *Meter) Attach(b *Bundle) *Bundle {
 	return &metered
 }
 
-// Progress returns the number of stored bytes that were read, and the size of all artifacts with their bases.
+// Progress returns the number of stored bytes that were read, and the size of all files to verify.
 func (m *Meter) Progress() (read, total int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -20,6 +20,8 @@ type Bundle struct {
 	copyIdentity string
 	// copyContent maps the paths of artifacts to the content that replaces theirs in copies.
 	copyContent map[string][]byte
+	// trusted selects the bases that [Bundle.Verify] does not read. It may be nil.
+	trusted func(base Artifact) bool
 }
 
 // Open decrypts a bundle's manifest and checks its signature. It reads no artifact.

@@ -23,12 +23,28 @@ func (b *Bundle) Verify(ctx context.Context) error {
 	return nil
 }
 
+// Trusting returns a copy of b whose verification skips the bases in other bundles that trusted selects. A delta against such a base is
+// not applied, so only its file is verified.
+func (b *Bundle) Trusting(trusted func(base Artifact) bool) *Bundle {
+	trusting := *b
+	trusting.trusted = trusted
+	return &trusting
+}
+
+// VerifiedLayers returns the files that [Bundle.Verify] reads.
+func (b *Bundle) VerifiedLayers() []Artifact { return slices.DeleteFunc(b.layers(), b.trusts) }
+
+func (b *Bundle) trusts(layer Artifact) bool {
+	return layer.Bundle != "" && b.trusted != nil && b.trusted(layer)
+}
+
 // verifyArtifact verifies an artifact and its base. opens is false if the keys cannot decrypt them, so that only digests can be checked.
 func (b *Bundle) verifyArtifact(ctx context.Context, a Artifact, opens bool) error {
-	if opens && a.IsDelta() {
+	layers := slices.DeleteFunc(a.Layers(), b.trusts)
+	if opens && a.IsDelta() && len(layers) > 1 {
 		return b.verifyDelta(ctx, a)
 	}
-	for _, layer := range a.Layers() {
+	for _, layer := range layers {
 		var err error
 		if opens {
 			err = b.verifyContent(ctx, layer, io.Discard)

@@ -300,8 +300,9 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 			return mover.Report{Reason: mover.BundleDamaged, Message: err.Error()}
 		}
 		if want := o.Download.Patched; want != nil {
-			_, err := w.download(o.Base)
-			w.must(err)
+			if _, err := w.download(o.Base); err != nil {
+				return mover.Report{Reason: mover.BundleDamaged, Message: err.Error()}
+			}
 			content = delta.Patch(content, nil, *want)
 		}
 		if len(o.Folders) > 0 {

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
@@ -37,7 +38,17 @@ func newExport(p *reconciliation.Platform, owner *v1alpha1.TenantExport, e *v1al
 	if keep := owner.Spec.KeepFor; keep != "" {
 		w.Annotations = map[string]string{bundle.ExpiresAnnotation: r.Status.Now.Add(keep.Duration()).UTC().Format(time.RFC3339)}
 	}
+	if onlyForClone(owner) {
+		w.Reread = reconciliation.UnverifiedBases
+	}
 	return export{Writer: w, owner: owner}
+}
+
+// onlyForClone reports whether an export provides the data of a clone. The backup of a move has the same annotation, but its source is
+// deleted before the data is loaded.
+func onlyForClone(owner *v1alpha1.TenantExport) bool {
+	return owner.Annotations[v1alpha1.AnnotationForClone] != "" && owner.Annotations[names.AnnotationMove] == "" &&
+		owner.Spec.Trigger == v1alpha1.TriggerRequest
 }
 
 // step runs the next step of the export.

@@ -79,7 +79,7 @@ func Find(ctx context.Context, r *reconciliation.Run, from steading.BackupSource
 // Verify reads a whole bundle in the background, and records in the bucket whether it is damaged. It returns false and no error until the
 // read has finished.
 func Verify(ctx context.Context, r *reconciliation.Run, id string) (intact bool, _ error) {
-	b, err := r.ReadBack(ctx, id)
+	b, err := r.ReadBack(ctx, id, reconciliation.AllBases)
 	if err != nil || b == nil {
 		bundle.MarkDamage(ctx, r.Catalog.Buckets, err)
 		return false, err

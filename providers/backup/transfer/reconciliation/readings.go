@@ -66,16 +66,24 @@ func (all *Readings) Busy() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(all.running)), func(n int) bool { return n > 0 })
 }
 
-// ReadBack returns a bundle once all of it was verified, and nil until then.
-func (r *Run) ReadBack(ctx context.Context, id string) (*bundle.Bundle, error) {
-	c := r.Catalog
+// ReadBack returns a bundle once it was verified, and nil until then.
+func (r *Run) ReadBack(ctx context.Context, id string, bases Bases) (*bundle.Bundle, error) {
+	c, began := r.Catalog, r.Status.Now
 	progress, discard := r.readProgress(id)
 	verified, err := InBackground(ctx, r, id, "reading the bundle to verify it", func(ctx context.Context) (*bundle.Bundle, error) {
 		b, err := c.Bundle(ctx, id)
-		if err == nil {
-			err = progress.meter.Attach(b).Verify(ctx)
+		if err != nil {
+			return nil, err
 		}
-		return b, err
+		read := b
+		if bases == UnverifiedBases && b.Listed(ctx) {
+			read = r.Readings.trustingRecentBases(b, began)
+		}
+		if err := progress.meter.Attach(read).Verify(ctx); err != nil {
+			return b, err
+		}
+		r.Readings.recordBases(read, began)
+		return b, nil
 	})
 	if verified == nil && err == nil {
 		progress.show(r.Status, r.Kind)

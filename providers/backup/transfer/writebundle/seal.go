@@ -110,7 +110,7 @@ func (w Writer) OmissionsOfClaim(ctx context.Context) (all []runtimev1.Omission,
 // backup.
 func (w Writer) Verify(ctx context.Context) error {
 	e := w.Export
-	b, err := w.ReadBack(ctx, e.Bundle)
+	b, err := w.ReadBack(ctx, e.Bundle, w.Reread)
 	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" || s.PatchedSHA256 != "" })
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid || based && reason == bundle.BundleIncomplete {
 		bundle.MarkDamage(ctx, w.Catalog.Buckets, err) // The marker persists if the damaged file belongs to the base.

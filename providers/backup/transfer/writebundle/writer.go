@@ -43,6 +43,8 @@ type Writer struct {
 	Mode   Mode
 	// Annotations go into the manifest.
 	Annotations map[string]string
+	// Reread selects the bases that the read-back verifies again.
+	Reread reconciliation.Bases
 }
 
 // Plan assigns the ID of this attempt's bundle, and records its stores.
