@@ -29,6 +29,17 @@ func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 	return cmp.Or(err, parts.Close())
 }
 
+// quickReachTimeout limits the test of the bucket in an [Ask] order. It is short, because a [Reach] order follows a failure.
+const quickReachTimeout = 3 * time.Second
+
+// reachesQuickly reports whether the bucket passes its test. A failure is not conclusive, because the pod has the variables of a server's
+// container, which may name a proxy that the pods of volumes do not use.
+func (u *Mover) reachesQuickly(ctx context.Context, transport http.RoundTripper) bool {
+	ctx, cancel := context.WithTimeout(ctx, quickReachTimeout)
+	defer cancel()
+	return u.reach(ctx, transport) == nil
+}
+
 // login logs in to the data store's server, retrying until the server is ready, and checks the preconditions of the order's action.
 func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Duration) error {
 	if u.Order.Action == Ask {

@@ -41,6 +41,7 @@ type Mover struct {
 	suffix         string
 	volume         VolumeReport
 	ownersLost     bool
+	reached        bool
 	fileSystemSize int64
 	// base is set if the dump is written as a delta. signature describes a full dump that may become a base.
 	base      *delta.Base
@@ -59,6 +60,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
 	report.FileSystemSize = u.fileSystemSize
+	report.Reached = u.reached
 	if err != nil {
 		report.Reason, report.Message, report.Damaged = reasonOf(err), oneLine(err.Error()), errors.Is(err, recipe.ErrDamaged)
 		report.Incomplete = errors.Is(err, recipe.ErrIncomplete)
@@ -79,6 +81,9 @@ func (u *Mover) run(ctx context.Context) error {
 	defer transport.CloseIdleConnections()
 	if o.Action == Reach {
 		return u.reach(ctx, transport)
+	}
+	if o.Action == Ask && o.Upload != nil {
+		u.reached = u.reachesQuickly(ctx, transport)
 	}
 	b := bucket{&renewingTransport{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
 	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.markFixed}

@@ -196,6 +196,19 @@ func TestReachAndCheck(t *testing.T) {
 	}
 }
 
+func TestAskAlsoTestsTheBucket(t *testing.T) {
+	o := newFileStore(t, 0).order
+	o.Action = mover.Ask
+	for status, want := range map[int]bool{http.StatusOK: true, http.StatusForbidden: false} {
+		store := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }))
+		o.Upload = &mover.Upload{URL: store.URL + "?uploadId=1", PartSize: 1 << 10, Parts: []string{"partNumber=1"}}
+		if r := bundles.InProcess()(t.Context(), o); !r.Done || r.Reached != want {
+			t.Errorf("with the status %d: %+v", status, r)
+		}
+		store.Close()
+	}
+}
+
 func FuzzParse(f *testing.F) {
 	f.Add([]byte("{\"size\":1}\n" + `{"reason":"TooLarge","message":"a\nb"}`))
 	f.Add([]byte(`{"done":true,"size":-1}`))

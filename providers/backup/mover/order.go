@@ -33,7 +33,7 @@ const (
 	Check Action = "Check"
 	// Reach tests access to the bucket: it uploads one part of the Upload, or else requests Download.URL, whose object need not exist.
 	Reach Action = "Reach"
-	// Ask checks whether the store's server can be dumped.
+	// Ask checks whether the store's server can be dumped. If the order has an Upload, it also tries [Reach], and sets Report.Reached.
 	Ask Action = "Ask"
 	// Fit checks whether the component's image can restore the artifact in Order.Download.
 	Fit Action = "Fit"
@@ -179,7 +179,11 @@ func (o Order) validate() error {
 			return errors.New("the mover's instructions have neither an upload nor a download")
 		}
 		return nil
-	case Check, Ask, Measure, Empty:
+	case Ask:
+		if o.Upload != nil && o.Upload.PartSize <= 0 {
+			return errors.New("the mover's instructions have an invalid upload")
+		}
+	case Check, Measure, Empty:
 	default:
 		return fmt.Errorf("the mover's instructions have the unknown action %.40q", o.Action)
 	}

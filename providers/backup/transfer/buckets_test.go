@@ -44,7 +44,7 @@ func exportedWithBucket(t *testing.T) map[string][]byte {
 	w.useBucket("dev", "one")
 	w.want(w.export("first").Progress, v1alpha1.Complete)
 	// The export pauses the environment once. The fake runtime expects each dump to run during a hold.
-	w.wantOnce("Reach", "Ask postgres db/rows", "Ask s3 app/uploads", "Dump volume devops/home", "Dump postgres db/rows", "Dump s3 app/uploads")
+	w.wantOnce("Ask postgres db/rows", "Ask s3 app/uploads", "Dump volume devops/home", "Dump postgres db/rows", "Dump s3 app/uploads")
 	return w.bucket.Objects()
 }
 
@@ -70,7 +70,7 @@ func TestAStoppedEnvironmentHasItsBucketSaved(t *testing.T) {
 	w.useBucket("dev", "one")
 	w.stop()
 	w.want(w.export("first").Progress, v1alpha1.Complete)
-	w.wantOnce("Reach", "Ask s3 app/uploads", "Dump volume devops/home", "Dump volume db/data", "Dump s3 app/uploads")
+	w.wantOnce("Ask s3 app/uploads", "Dump volume devops/home", "Dump volume db/data", "Dump s3 app/uploads")
 }
 
 func TestACloneNeverUsesTheBucketOfItsSource(t *testing.T) {

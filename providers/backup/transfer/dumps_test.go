@@ -99,6 +99,26 @@ func TestADatabaseWithoutAnExactDumpIsCopiedAsFiles(t *testing.T) {
 	}
 }
 
+func TestASeparatePodTestsTheBucketIfTheDatabasesPodCannot(t *testing.T) {
+	for name, tc := range map[string]struct {
+		ask, reach mover.Report
+		want       v1alpha1.Phase
+	}{
+		"only the database's pod fails": {mover.Report{Done: true}, mover.Report{Done: true}, v1alpha1.Complete},
+		"both pods fail":                {mover.Report{Done: true}, mover.Report{Reason: mover.StoreUnreachable}, v1alpha1.Failed},
+		"the database is broken too":    {mover.Report{Reason: mover.LoginFailed}, mover.Report{Reason: mover.StoreUnreachable}, v1alpha1.Failed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, &lostwrites.Line{})
+			w.runtime.fails = map[string]mover.Report{"Ask postgres db/rows": tc.ask, "Reach": tc.reach}
+			w.want(w.export("first").Progress, tc.want)
+			if !slices.Contains(w.runtime.ran, "Reach") || (w.runtime.pauses > 0) != (tc.want == v1alpha1.Complete) || len(w.bucket.Uploads()) > 0 {
+				t.Errorf("the steps are %q, with %d pauses, and left the uploads %q", w.runtime.ran, w.runtime.pauses, w.bucket.Uploads())
+			}
+		})
+	}
+}
+
 func TestBackupAsFilesDumpsOnlyServersThatNeedIt(t *testing.T) {
 	w := newWorld(t, &lostwrites.Line{})
 	w.runtime.further = []runtimev1.FoundStore{{

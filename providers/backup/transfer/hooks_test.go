@@ -82,7 +82,7 @@ func TestAnExportEndsMaintenanceModeDespiteLostWrites(t *testing.T) {
 		w.declareHooks()
 		export := w.export("first")
 		w.want(export.Progress, v1alpha1.Complete)
-		w.wantOnce("Reach", "Ask postgres db/rows",
+		w.wantOnce("Ask postgres db/rows",
 			"hook beforeBackup of devops", "Dump volume devops/home", "Dump postgres db/rows", "hook afterBackup of devops")
 		if len(export.NotIncluded)+len(export.Notes) > 0 {
 			t.Errorf("the export has %v and %q", export.NotIncluded, export.Notes)

@@ -26,7 +26,7 @@ func TestAnExportSurvivesEachLostWrite(t *testing.T) {
 		w := newWorld(t, line)
 		export := w.export("first")
 		w.want(export.Progress, v1alpha1.Complete)
-		w.wantOnce("Reach", "Ask postgres db/rows", "Dump volume devops/home", "Dump postgres db/rows")
+		w.wantOnce("Ask postgres db/rows", "Dump volume devops/home", "Dump postgres db/rows")
 		w.wantLeft(1, "TenantExport first")
 		w.wantBundle(export.Bundle, "one")
 		if export.DataAt == nil || export.VerifiedAt == nil || export.Restarted != "" {

@@ -310,6 +310,8 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 			break
 		}
 		w.runtime.data[store.Component] = w.unpack(content)
+	case mover.Ask:
+		report.Reached = o.Upload != nil
 	case mover.Empty:
 		w.runtime.emptied = append(w.runtime.emptied, o.Dir)
 	default:

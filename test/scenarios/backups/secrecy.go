@@ -96,7 +96,7 @@ func testBackupPodsExposeNoCredentials(t *testing.T) {
 		if ptr.Deref(s.Pod.Spec.AutomountServiceAccountToken, true) {
 			t.Errorf("%s has a token", s.Pod.Name)
 		}
-		if u := s.Order.Upload; u != nil {
+		if u := s.Order.Upload; u != nil && s.Order.Action == mover.Dump {
 			w.wantURLForOneFile(t, u.URL+"&"+u.Parts[0], s.Order.Key)
 		}
 		if d := s.Order.Download; d != nil {

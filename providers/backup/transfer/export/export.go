@@ -175,7 +175,7 @@ func (x export) prepare(ctx context.Context) error {
 		return failure.New(steading.ReasonRestoreUnfinished,
 			"a refresh did not finish, so the data may not be masked. For the remedies, run kubectl steading why %s/%s", x.Tenant(), x.Claim.Name)
 	}
-	jobs := []reconciliation.Job{x.TryBucket(ctx, true)}
+	var jobs []reconciliation.Job
 	for _, s := range in.Stores {
 		switch {
 		case !s.Declaration.External() && (s.Host == "" || in.Stopped):
@@ -185,7 +185,7 @@ func (x export) prepare(ctx context.Context) error {
 			jobs = append(jobs, reconciliation.Job{Action: mover.Ask, Store: &s, Doing: "asking " + s.Describe()})
 		}
 	}
-	_, err := x.Task.Prepare(ctx, jobs, func(s runtimev1.FoundStore, err error) bool {
+	_, err := x.Task.Prepare(ctx, x.WithBucketTest(ctx, jobs), func(s runtimev1.FoundStore, err error) bool {
 		if failure.Reason(err) == mover.DumpInexact {
 			return x.avoidInexactDump(s, err)
 		}

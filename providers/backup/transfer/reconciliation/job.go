@@ -104,9 +104,9 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	return report, nil
 }
 
-// Prepare runs the jobs that need no pause, in order, and reports whether all are done. The job from [Run.TryBucket], if any, must come
-// first. If excuse is not nil, it is called for each server that fails or has no exact dump, and reports whether the failure is new. After a new failure,
-// Prepare returns, so that the failure is written to the status before the next job starts.
+// Prepare runs the jobs that need no pause, in order, and reports whether all are done. If excuse is not nil, it is called for each
+// server that fails or has no exact dump, and reports whether the failure is new. After a new failure, Prepare returns, so that the failure
+// is written to the status before the next job starts.
 func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.FoundStore, error) bool) (bool, error) {
 	for _, j := range t.Remaining(jobs) {
 		switch report, err := t.Take(ctx, j); {
@@ -117,12 +117,35 @@ func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.Fo
 		case !report.Done:
 			return false, err
 		}
+		if j.testsBucket() {
+			t.platform.abortUploads(ctx, t.Object, t.id(j))
+		}
 	}
 	t.Want().Prepared = true
-	if len(jobs) > 0 && jobs[0].Action == mover.Reach {
-		t.platform.abortUploads(ctx, t.Object, t.id(jobs[0]))
-	}
 	return true, nil
+}
+
+func (j Job) testsBucket() bool {
+	return j.Action == mover.Reach || j.Action == mover.Ask && j.Sign != nil
+}
+
+// WithBucketTest adds the test of the bucket to a list of [mover.Ask] jobs. The last job runs the test, which saves the start of a pod.
+// The job from [Run.TryBucket] follows only if that test does not pass.
+func (r *Run) WithBucketTest(ctx context.Context, asks []Job) []Job {
+	test := r.TryBucket(ctx, true)
+	if len(asks) == 0 {
+		return []Job{test}
+	}
+	jobs := slices.Clone(asks)
+	last := &jobs[len(jobs)-1]
+	last.Sign = test.Sign
+	seen, _ := r.Task.Observe(*last)
+	if report, err := mover.ParseReport([]byte(seen.Report)); err == nil && report.Reached {
+		return jobs
+	}
+	// Before v0.11.0, the test came first. With the same description, a transfer that continues after an upgrade would skip the other jobs.
+	test.Doing += ", in a separate pod"
+	return append(jobs, test)
 }
 
 // TryBucket returns the job that tests whether pods of the environment can reach the bucket. A restore without a safety copy only needs
