@@ -1,6 +1,7 @@
 package up_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"io"
@@ -92,6 +93,7 @@ func (s *claimStore) store(text []byte, dryRun bool) *steading.Environment {
 	if err := json.Unmarshal([]byte(ready), &e.Status); err != nil {
 		s.t.Error(err)
 	}
+	e.Spec.State = cmp.Or(e.Spec.State, steading.StateRunning)
 	e.Status.Phase, e.Status.Power = steading.EnvironmentPhase(e.Spec.State), steading.Power(e.Spec.State)
 	e.Status.Services = nil
 	for _, service := range e.Spec.Services {
