@@ -1,8 +1,6 @@
 package applyenv
 
 import (
-	"time"
-
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/internal/client"
@@ -12,7 +10,7 @@ import (
 // AddFlags adds -o, --dry-run and --timeout.
 func (w *Writer) AddFlags(cmd *cobra.Command) {
 	w.AddDryRunFlags(cmd)
-	cmd.Flags().DurationVar(&w.Timeout, "timeout", 10*time.Minute, "How long to wait; 0 means no limit")
+	TimeoutFlag(cmd, &w.Timeout, &w.Limit)
 }
 
 // AddDryRunFlags adds -o and --dry-run.

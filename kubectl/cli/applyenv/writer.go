@@ -29,8 +29,8 @@ type Writer struct {
 	// DryRun is [client.DryRunClient] to only print, or [client.DryRunServer] to validate too. Any other value writes.
 	DryRun string
 	Wait   bool
-	// Timeout limits the wait. Zero means no limit.
-	Timeout time.Duration
+	// Timeout limits each wait, and Limit the whole command. Zero means no limit.
+	Timeout, Limit time.Duration
 	// WaitTimeout, if not zero, replaces Timeout while waiting for a written change to take effect.
 	WaitTimeout time.Duration
 	// UntilListening ends a wait once the containers without a ready check listen, unless WaitTimeout is set.

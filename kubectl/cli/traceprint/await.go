@@ -60,7 +60,7 @@ func await(
 		return !now.Behind && done(now)
 	})
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		err = fmt.Errorf("timed out after %s; the platform keeps trying. To see the cause: kubectl steading why %s", timeout, trace.Summarize(claim).Argument())
+		err = fmt.Errorf("%w after %s; the platform keeps trying. To see the cause: kubectl steading why %s", client.ErrTimeout, timeout, trace.Summarize(claim).Argument())
 	}
 	return last, err
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -36,8 +35,6 @@ type Clone struct {
 	On      string
 	Key     backups.Key
 	Consent backups.Consent
-	// Limit is the maximum duration of the whole command. Zero means that only the wait for each copy is limited, by Timeout.
-	Limit time.Duration
 }
 
 // Run creates the copies, and waits until they run with their data.

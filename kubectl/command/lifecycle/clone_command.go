@@ -40,9 +40,6 @@ An environment that was deleted or has expired is copied from its newest backup.
 			o.Streams = cmdline.Streams(cmd)
 			o.Source = args[0]
 			o.Copies = args[1:]
-			if cmd.Flags().Changed("timeout") { // The default does not limit the backup, which can take much longer for large volumes.
-				o.Limit = o.Timeout
-			}
 			return o.Run(cmd.Context())
 		},
 	}

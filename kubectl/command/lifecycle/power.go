@@ -34,7 +34,9 @@ type Power struct {
 }
 
 // Run applies the change to the named services, or else to the whole environment, and waits until it is complete.
-func (o *Power) Run(ctx context.Context) error {
+func (o *Power) Run(ctx context.Context) error { return applyenv.Within(ctx, o.Limit, o.run) }
+
+func (o *Power) run(ctx context.Context) error {
 	if o.To.Awake < 0 {
 		return terminal.UsageError("--for cannot be negative")
 	}

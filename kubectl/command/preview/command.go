@@ -3,13 +3,13 @@ package preview
 import (
 	"cmp"
 	"os"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/forge"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/cmdline"
 	"github.com/steading-dev/steading/kubectl/cli/specflags"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
@@ -76,6 +76,6 @@ The command signs in with ` + login.Variable + `, and posts with FORGEJO_TOKEN, 
 	f.Lookup("access").Usage = "Who may open the preview's URL. With --data-from, the default is at most the access of that environment"
 	f.Lookup("wake").DefValue = "true"
 	f.Lookup("no-expose").Hidden = true
-	f.DurationVar(&o.Timeout, "timeout", 10*time.Minute, "How long to wait for the platform at each step; 0 is no limit")
+	applyenv.TimeoutFlag(cmd, &o.Timeout, &o.Limit)
 	return cmd
 }

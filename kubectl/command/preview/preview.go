@@ -16,6 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
 	"github.com/steading-dev/steading/internal/client/forge"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/specflags"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/project/compose"
@@ -55,8 +56,8 @@ type Options struct {
 	Forks, BuildSecrets bool
 	// PrivateLogs disables sharing the logs with the tenant's members, and keeps them out of the job's output.
 	PrivateLogs bool
-	// Timeout bounds each wait for the platform. Zero is no limit.
-	Timeout time.Duration
+	// Timeout bounds each wait for the platform, and Limit the whole deployment. Zero is no limit.
+	Timeout, Limit time.Duration
 
 	// scratch is a temporary directory that is removed when the job ends.
 	scratch string
@@ -155,7 +156,11 @@ func (o *Options) runAttempt(ctx context.Context, t *attempt) error {
 		return err
 	}
 	log := newTail(o.Err)
-	links, failure := o.deploy(ctx, t, log)
+	var links []steading.Address
+	failure := applyenv.Within(ctx, o.Limit, func(ctx context.Context) (err error) {
+		links, err = o.deploy(ctx, t, log)
+		return err
+	})
 	switch {
 	case failure == nil:
 		n = previewStatus{outcome: forge.Success, links: links}

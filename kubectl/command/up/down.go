@@ -38,6 +38,13 @@ type Down struct {
 
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
+	if o.Volumes { // The deletion starts its own timeout after the prompt.
+		return o.run(ctx)
+	}
+	return applyenv.Within(ctx, o.Limit, o.run)
+}
+
+func (o *Down) run(ctx context.Context) error {
 	if o.SkipBackup && !o.Volumes {
 		return terminal.UsageError("--skip-backup requires --volumes: \"down\" alone deletes nothing")
 	}

@@ -75,7 +75,7 @@ var trials = map[string]trial{
 	"up platform": {value: "=linux/arm64", args: "-f built.yaml --dry-run=client -o yaml --registry example.com/acme"},
 	"up builder":  {value: "=cluster", args: "-f built.yaml --dry-run=client -o yaml --registry example.com/acme --platform linux/amd64"},
 	"up no-sync":  {args: "-f mounted.yaml --dry-run=client"}, "up repository-secret": {value: "=key"},
-	"up send-ignored": {args: "-f mounted.yaml --dry-run=server --timeout 1ns"},
+	"up send-ignored": {args: "-f mounted.yaml --dry-run=server", before: withoutDrafts},
 
 	"build profile": {value: "=tools", args: forcedBuild + " --pull", before: withDocker}, "build no-cache": {args: forcedBuild + " --pull", before: withDocker},
 	"build pull": {args: forcedBuild + " --no-cache", before: withDocker}, "build with-dependencies": {args: forcedBuild + " --pull app", before: withDocker},
@@ -104,6 +104,17 @@ var trials = map[string]trial{
 
 	"config format": {value: "=json"}, "config output": {value: "=out.yaml"}, "config no-path-resolution": {args: "-f built.yaml"},
 	"config no-consistency": {args: "-f inconsistent.yaml"},
+}
+
+// withoutDrafts refuses the temporary claim of a server dry run, which the fake would never evaluate.
+func withoutDrafts(c *cluster) {
+	c.intercept = func(w http.ResponseWriter, r *http.Request) bool {
+		isDraft := r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/environments") && !r.URL.Query().Has("dryRun")
+		if isDraft {
+			w.WriteHeader(http.StatusForbidden)
+		}
+		return isDraft
+	}
 }
 
 var flagFiles = map[string]string{

@@ -236,7 +236,7 @@ func TestRecreatingReportsTheDependencyThatFails(t *testing.T) {
 	c.want("up", "shop: db seed tests")
 	c.exits["seed"] = 3
 	c.unready = "db"
-	c.wantExit("up --force-recreate --timeout 2s", 1, "service seed:", "exit code 3")
+	c.wantExit("up --force-recreate --timeout 1m", 1, "service seed:", "exit code 3")
 }
 
 func TestNoDepsDoesNotWaitForAFailedJob(t *testing.T) {

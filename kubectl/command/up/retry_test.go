@@ -1,6 +1,8 @@
 package up_test
 
 import (
+	"io"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -56,5 +58,18 @@ func TestUpWaitsForRoomThatAnotherEnvironmentIsAboutToRelease(t *testing.T) {
 			e.Status.LastRefusalTemporary = temporary
 		})
 		c.wantExit(tc.command, 1, tc.want)
+	}
+}
+
+func TestTimeoutCoversTheRequestsBeforeTheWait(t *testing.T) {
+	c := newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.intercept = func(_ http.ResponseWriter, r *http.Request) bool {
+		_, _ = io.Copy(io.Discard, r.Body) // The server notices a closed connection only after it has read the body.
+		<-r.Context().Done()
+		return true
+	}
+	for _, command := range []string{"up", "restart", "down"} {
+		c.wantExit(command+" --timeout 100ms", 1, "timed out after 100ms")
 	}
 }

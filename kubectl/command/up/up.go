@@ -21,6 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -65,6 +66,13 @@ func (op *operation) close() { op.sender.close() }
 
 // Run reads the project, builds its images, writes its Secrets and its claim, sends its files, and waits until its services run.
 func (o *Options) Run(ctx context.Context) error {
+	if o.Watch || o.Abort.enabled() { // These keep running after the deployment, so only their waits are limited.
+		return o.readAndRun(ctx)
+	}
+	return applyenv.Within(ctx, o.Limit, o.readAndRun)
+}
+
+func (o *Options) readAndRun(ctx context.Context) error {
 	op := newOperation(*o, modeUp)
 	defer op.close()
 	if op.Project != nil {
