@@ -20,6 +20,10 @@ import (
 
 func TestBoundaryIsRemovedOnceItsNamespaceIsDrained(t *testing.T) {
 	discoveryFails := corev1.NamespaceCondition{Type: corev1.NamespaceDeletionDiscoveryFailure, Status: corev1.ConditionTrue}
+	podsRemained := corev1.NamespaceCondition{
+		Type: corev1.NamespaceDeletionContentFailure, Status: corev1.ConditionTrue,
+		Message: "Failed to delete all resource types, 1 remaining: unexpected items still remain in namespace: acme-dev for gvr: /v1, Resource=pods",
+	}
 	ownFinalizer := func(ns *corev1.Namespace) { ns.Spec.Finalizers = []corev1.FinalizerName{"example.com/hold"} }
 	cases := map[string]struct {
 		ns         *corev1.Namespace
@@ -30,6 +34,7 @@ func TestBoundaryIsRemovedOnceItsNamespaceIsDrained(t *testing.T) {
 	}{
 		"Empty":               {ns: standing(terminating()), removed: true},
 		"OtherObjectsRemain":  {ns: standing(terminating(contentRemains)), left: leftover("v1", "Secret", "generated"), removed: true},
+		"PodsWereSlow":        {ns: standing(terminating(podsRemained)), removed: true},
 		"NotTerminating":      {ns: standing()},
 		"PodRemains":          {ns: standing(terminating()), left: leftover("v1", "Pod", "web")},
 		"VolumeRemains":       {ns: standing(terminating()), left: leftover("v1", "PersistentVolumeClaim", "home")},

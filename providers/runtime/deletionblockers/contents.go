@@ -2,6 +2,7 @@ package deletionblockers
 
 import (
 	"context"
+	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,6 +38,10 @@ var deployable = []schema.GroupVersionResource{
 	{Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "roles"},
 }
 
+// onlyPodsRemained matches the failure that the namespace controller reports for pods that have exited, but that the kubelet has not
+// removed yet.
+var onlyPodsRemained = regexp.MustCompile(` 1 remaining: unexpected items still remain in namespace: \S+ for gvr: /v1, Resource=pods$`)
+
 // Drained reports whether a terminating namespace has no pods, no volume claims and no known blocker. A terminating namespace accepts no
 // new objects, so it then uses no quota, and Kubernetes finishes its deletion.
 //
@@ -69,10 +74,14 @@ func Drained(ctx context.Context, ns *corev1.Namespace, deployer metadata.Interf
 func reportsBlocker(ns *corev1.Namespace) bool {
 	foreign := func(f corev1.FinalizerName) bool { return f != corev1.FinalizerKubernetes }
 	blocks := func(c corev1.NamespaceCondition) bool {
-		if c.Type == corev1.NamespaceFinalizersRemaining {
-			return c.Status == corev1.ConditionTrue && hasForeign(finalizersIn(c.Message))
+		switch {
+		case c.Status != corev1.ConditionTrue, c.Type == corev1.NamespaceContentRemaining, onlyPodsRemained.MatchString(c.Message):
+			return false
+		case c.Type == corev1.NamespaceFinalizersRemaining:
+			return hasForeign(finalizersIn(c.Message))
+		default:
+			return true
 		}
-		return c.Status == corev1.ConditionTrue && c.Type != corev1.NamespaceContentRemaining
 	}
 	return hasForeign(ns.Finalizers) || slices.ContainsFunc(ns.Spec.Finalizers, foreign) || slices.ContainsFunc(ns.Status.Conditions, blocks)
 }
