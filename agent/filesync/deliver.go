@@ -42,7 +42,7 @@ func (d Delivery) run(log io.Writer) error {
 	if from, err := filepath.EvalSymlinks(d.From); err == nil {
 		d.From = from
 	}
-	before := d.readListing()
+	before := readListing(d.listingFile())
 	now, err := d.scan(before)
 	if err != nil {
 		return err
@@ -62,7 +62,7 @@ func (d Delivery) run(log io.Writer) error {
 	if err != nil || maps.Equal(before, now) {
 		return err
 	}
-	if err := d.writeListing(now); changed || !isFull(err) {
+	if err := now.write(d.listingFile()); changed || !isFull(err) {
 		return err
 	}
 	return nil
@@ -84,7 +84,7 @@ func (d Delivery) update(r *round, before, now listing) (changed bool, _ error) 
 	for _, name := range slices.Concat(removed, added) {
 		before[name] = listed{Incomplete: true}
 	}
-	if err := d.writeListing(before); err != nil {
+	if err := before.write(d.listingFile()); err != nil {
 		return true, err
 	}
 	for _, name := range slices.Backward(removed) {

@@ -153,7 +153,7 @@ func TestRollbackUndoesAnInterruptedDelivery(t *testing.T) {
 	d.start(t, contents{"a": "1", "b": "1"})
 
 	contents{"a": "two", "b": "two"}.writeTo(t, d.From)
-	before := d.readListing()
+	before := readListing(d.listingFile())
 	now, err := d.scan(before)
 	if err != nil {
 		t.Fatal(err)

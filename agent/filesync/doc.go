@@ -9,7 +9,7 @@
 //	sync/incoming   the file that is being received
 //
 // An environment that is deployed without sync has a volume with the same layout, which each container updates with a [Delivery]. The files
-// sync/delivered-ID list what each container has delivered.
+// sync/delivered-ID list what each container has delivered. A [Seeding] fills such a volume with the data of a synced one.
 //
 // A connection consists of rounds. A round locks the volume, sends the record to the client, applies the client's changes, and finishes
 // with a commit. An interrupted round leaves only complete files, all of which are recorded. The files are flushed before the record.

@@ -15,6 +15,9 @@ import (
 	"github.com/moby/sys/atomicwriter"
 )
 
+// listingPrefix starts the name of each file that stores a listing.
+const listingPrefix = "delivered-"
+
 // A listing describes the container's copy in a [Delivery], by path on the volume.
 type listing map[string]listed
 
@@ -80,25 +83,25 @@ func describe(file, name string, was listed) (listed, error) {
 }
 
 func (d Delivery) listingFile() string {
-	return filepath.Join(d.Volume, ownFolder, fmt.Sprintf("delivered-%.16x", sha256.Sum256([]byte(d.Container+"\x00"+d.SubPath+"\x00"+d.From))))
+	return filepath.Join(d.Volume, ownFolder, fmt.Sprintf(listingPrefix+"%.16x", sha256.Sum256([]byte(d.Container+"\x00"+d.SubPath+"\x00"+d.From))))
 }
 
 // readListing returns the listing of the last delivery. A missing or corrupt file counts as empty, so that only the volume's record
 // determines which paths have changed.
-func (d Delivery) readListing() listing {
+func readListing(file string) listing {
 	all := listing{}
-	raw, err := os.ReadFile(d.listingFile())
+	raw, err := os.ReadFile(file) //nolint:gosec // A file of the volume.
 	if err != nil || gob.NewDecoder(bytes.NewReader(raw)).Decode(&all) != nil {
 		return listing{}
 	}
 	return all
 }
 
-// writeListing stores a listing in Go's gob format, which allows arbitrary bytes in a name.
-func (d Delivery) writeListing(all listing) error {
+// write stores a listing in Go's gob format, which allows arbitrary bytes in a name.
+func (l listing) write(file string) error {
 	var raw bytes.Buffer
-	if err := gob.NewEncoder(&raw).Encode(all); err != nil {
+	if err := gob.NewEncoder(&raw).Encode(l); err != nil {
 		return err
 	}
-	return atomicwriter.WriteFile(d.listingFile(), raw.Bytes(), 0o600)
+	return atomicwriter.WriteFile(file, raw.Bytes(), 0o600)
 }

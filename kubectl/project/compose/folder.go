@@ -22,7 +22,7 @@ import (
 // servicesFolder.
 const (
 	// projectFolder is the copy of the repository.
-	projectFolder = "project"
+	projectFolder = filesync.ProjectFolder
 	// servicesFolder holds the files that are merged with an image's files, by service and path.
 	servicesFolder = "services"
 )

@@ -14,6 +14,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/generatedsecrets"
@@ -140,14 +141,8 @@ func (s *service) volumeName(key string) string {
 	return first
 }
 
-// builtFolders are the names of directories that hold dependencies or build output.
-var builtFolders = []string{
-	"node_modules", "bower_components", "vendor", "venv", ".venv", "__pycache__", "deps", "_build", "build", "dist", "out", "target", "bin", "obj",
-	".angular", ".bundle", ".cache", ".git", ".gradle", ".next", ".nuxt", ".output", ".pnpm-store", ".svelte-kit", ".turbo", ".yarn",
-}
-
 // sourceTreeAround returns the mounted source tree that an anonymous volume only prevents from hiding the image's build output. Such a
-// volume must not become an ordinary one, which would keep the first image's packages forever. Only volumes in one of builtFolders qualify,
+// volume must not become an ordinary one, which would keep the first image's packages forever. Only volumes in a directory for build output qualify,
 // because a volume at any other path may hold data.
 func (s *service) sourceTreeAround(mount types.ServiceVolumeConfig) (_ bind, found bool) {
 	if slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) {
@@ -155,7 +150,7 @@ func (s *service) sourceTreeAround(mount types.ServiceVolumeConfig) (_ bind, fou
 	}
 	for _, b := range s.project.binds[s.in.Name] {
 		within := strings.Split(strings.TrimPrefix(mount.Target, b.Target), "/")
-		isBuilt := slices.ContainsFunc(within, func(folder string) bool { return slices.Contains(builtFolders, folder) })
+		isBuilt := slices.ContainsFunc(within, filesync.IsBuiltFolder)
 		if b.kind == bindSource && below(mount.Target, b.Target) && isBuilt {
 			return b, true
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/httptransport"
@@ -73,6 +74,8 @@ type Order struct {
 	Only *Only `json:"only,omitempty"`
 	// Folders limits a restore to these directories of a volume, which are replaced. The paths are clean, and relative to the volume's root.
 	Folders []string `json:"folders,omitempty"`
+	// SeedMounts limits the restore of a synced directory to the data that services have written to these mounts.
+	SeedMounts []filesync.SeedMount `json:"seedMounts,omitempty"`
 	// Needs is the least that the restored data takes. The mover does not empty a volume that cannot hold it.
 	Needs volumearchive.Footprint `json:"needs,omitzero"`
 }

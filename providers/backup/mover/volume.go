@@ -37,6 +37,9 @@ func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 		u.suffix, u.ownersLost = suffix, result.OwnersLost > 0
 		return err
 	}
+	if len(u.Order.SeedMounts) > 0 {
+		return u.loadSeedMounts(ctx, layers)
+	}
 	if len(u.Order.Folders) > 0 {
 		return u.replaceFolders(ctx, layers)
 	}

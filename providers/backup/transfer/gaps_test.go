@@ -78,10 +78,14 @@ func TestACopyWithoutSyncGetsTheDataDirectoriesOfASyncedSeed(t *testing.T) {
 		loaded []string
 		gap    bool
 	}{
-		"Uploads":        {mounts: `{volume: steading-project, path: /uploads, subPath: project/uploads}`, loaded: []string{"data/project/uploads"}},
-		"OnlySource":     {},
-		"ReadOnly":       {mounts: `{volume: steading-project, path: /uploads, subPath: project/uploads, readOnly: true}`},
-		"OtherDirectory": {mounts: `{volume: steading-project, path: /uploads, subPath: project/deploy/uploads}`, gap: true},
+		"Uploads":    {mounts: `{volume: steading-project, path: /uploads, subPath: project/uploads}`, loaded: []string{"project/uploads to project/uploads"}},
+		"OnlySource": {},
+		"ReadOnly":   {mounts: `{volume: steading-project, path: /uploads, subPath: project/uploads, readOnly: true}`},
+		"OtherPath":  {mounts: `{volume: steading-project, path: /srv, subPath: project/uploads}`, loaded: []string{"project/uploads to project/uploads"}},
+		"OtherDirectory": {
+			mounts: `{volume: steading-project, path: /uploads, subPath: project/deploy/uploads}`, loaded: []string{"project/deploy/uploads to project/uploads"},
+		},
+		"DirectoryWasSplit": {mounts: `{volume: steading-project, path: /uploads, subPath: project/conf}`, gap: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			db := server("db", "postgres", "data")
@@ -94,7 +98,7 @@ func TestACopyWithoutSyncGetsTheDataDirectoriesOfASyncedSeed(t *testing.T) {
 			}
 			check := func(w *world, p v1alpha1.Progress) {
 				t.Helper()
-				if w.wantGaps(p, tc.gap); !slices.Equal(w.runtime.replaced, tc.loaded) {
+				if w.wantGaps(p, tc.gap); !slices.Equal(w.runtime.replaced, append([]string{"project to project", "project/conf to project/conf"}, tc.loaded...)) {
 					t.Errorf("%q were loaded by %q", w.runtime.replaced, w.runtime.ran)
 				}
 			}

@@ -305,7 +305,10 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 			}
 			content = delta.Patch(content, nil, *want)
 		}
-		if len(o.Folders) > 0 {
+		for _, m := range o.SeedMounts {
+			w.runtime.replaced = append(w.runtime.replaced, m.From+" to "+m.To)
+		}
+		if len(o.Folders)+len(o.SeedMounts) > 0 {
 			w.runtime.replaced = append(w.runtime.replaced, o.Folders...)
 			break
 		}

@@ -12,6 +12,28 @@ import (
 	"slices"
 )
 
+// A Selection is a part of an archive.
+type Selection struct {
+	// Paths are clean, and relative to the volume's root.
+	Paths []string
+	// Skips excludes entries below Paths, and may be nil. If it excludes a folder, it must exclude the folder's entries too.
+	Skips func(name string) bool
+}
+
+// Stage unpacks a part of an archive into a temporary folder of a volume, and passes that folder to use, which may move files out of it.
+func Stage(ctx context.Context, dir string, s Selection, use func(staged string) error, layers ...Layer) (_ Result, err error) {
+	defer func() { err = errors.Join(err, removeStaging(dir)) }()
+	staged := filepath.Join(dir, staging)
+	if err := errors.Join(removeStaging(dir), os.Mkdir(staged, 0o700)); err != nil {
+		return Result{}, err
+	}
+	result, err := extractAll(ctx, staged, s, layers)
+	if err != nil {
+		return result, fmt.Errorf("cannot unpack the directories next to their current versions: %w", err)
+	}
+	return result, use(staged)
+}
+
 // ReplaceFolders replaces some folders of a volume with their versions in the archive, and leaves the rest unchanged. No container may have
 // mounted those folders. It unpacks all of them before it removes any file. It returns the folders that the archive does not have, which
 // are left unchanged too.
@@ -20,30 +42,18 @@ func ReplaceFolders(ctx context.Context, dir string, folders []string, layers ..
 	if err != nil {
 		return nil, Result{}, err
 	}
-	defer func() { err = errors.Join(err, removeStaging(dir), root.Close()) }()
-	if err := errors.Join(removeStaging(dir), root.Mkdir(staging, 0o700)); err != nil {
-		return nil, Result{}, err
-	}
-	absent, result, err := extractAll(ctx, filepath.Join(dir, staging), folders, layers)
-	if err != nil {
-		return nil, result, fmt.Errorf("cannot unpack the directories next to their current versions: %w", err)
-	}
-	for _, folder := range folders { // A file in place of a folder may hold the source's secrets, and must not be moved with its parent.
-		if info, err := root.Lstat(path.Join(staging, folder)); err == nil && !info.IsDir() && !slices.Contains(absent, folder) {
-			absent = append(absent, folder)
-			if err := root.Remove(path.Join(staging, folder)); err != nil {
-				return nil, result, err
+	result, err := Stage(ctx, dir, Selection{Paths: folders}, func(staged string) error {
+		absent = slices.DeleteFunc(slices.Clone(folders), func(folder string) bool { return isExtracted(staged, folder) })
+		for _, folder := range folders {
+			if !slices.Contains(absent, folder) {
+				if err := replaceFolder(root, folder); err != nil {
+					return fmt.Errorf("cannot replace %q: %w", folder, err)
+				}
 			}
 		}
-	}
-	for _, folder := range folders {
-		if !slices.Contains(absent, folder) {
-			if err := replaceFolder(root, folder); err != nil {
-				return nil, result, fmt.Errorf("cannot replace %q: %w", folder, err)
-			}
-		}
-	}
-	return absent, result, nil
+		return nil
+	}, layers...)
+	return absent, result, errors.Join(err, root.Close())
 }
 
 // replaceFolder moves a staged folder into place. If its parent is missing, the staged parent is moved instead, which preserves the

@@ -40,15 +40,3 @@ func TestReplacingFoldersChangesNothingElse(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
-
-func TestReplacingFoldersOmitsAFileInPlaceOfAFolder(t *testing.T) {
-	archive := atRest(t, NewPacker(folderWith(t, texts{"project/.env": "secret", "project/main.go": "seed", "project/uploads/a": "seed"}), nil))
-	dir := t.TempDir()
-	absent, _, err := ReplaceFolders(t.Context(), dir, []string{"project/.env", "project/uploads"}, layersOf(archive)...)
-	if err != nil || !slices.Equal(absent, []string{"project/.env"}) {
-		t.Errorf("%q are absent: %v", absent, err)
-	}
-	if diff := cmp.Diff(texts{"project/uploads/a": "seed"}, textsIn(t, dir)); diff != "" {
-		t.Errorf("-want, +got:\n%s", diff)
-	}
-}

@@ -126,18 +126,18 @@ func MayRestore(dir string) error {
 // [fs.ErrNotExist] if the volume has no such path.
 func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, error) {
 	name = path.Join(".", path.Clean("/"+name))
-	absent, result, err := extractAll(ctx, dir, []string{name}, layers)
-	if len(absent) > 0 {
+	result, err := extractAll(ctx, dir, Selection{Paths: []string{name}}, layers)
+	if err == nil && !isExtracted(dir, name) {
 		err = &fs.PathError{Op: "find", Path: name, Err: fs.ErrNotExist}
 	}
 	return result, err
 }
 
-// extractAll is [Extract] for several clean paths. It returns the paths that the volume does not have.
-func extractAll(ctx context.Context, dir string, names []string, layers []Layer) (absent []string, _ Result, _ error) {
+// extractAll is [Extract] for a [Selection]. It ignores the paths that the volume does not have.
+func extractAll(ctx context.Context, dir string, s Selection, layers []Layer) (Result, error) {
 	others := map[string]bool{}
 	wanted := func(n string) bool {
-		return others[n] || slices.ContainsFunc(names, func(name string) bool {
+		return others[n] || (s.Skips == nil || !s.Skips(n)) && slices.ContainsFunc(s.Paths, func(name string) bool {
 			rest, extends := strings.CutPrefix(n, name)
 			return name == "." || strings.HasPrefix(name, n+"/") || extends && (rest == "" || rest[0] == '/' || slices.Contains(sqliteLogs, rest))
 		})
@@ -145,11 +145,8 @@ func extractAll(ctx context.Context, dir string, names []string, layers []Layer)
 	const maxReadings = 8
 	for range maxReadings {
 		result, missing, err := extract(ctx, dir, wanted, layers)
-		if err != nil {
-			return nil, result, err
-		}
-		if len(missing) == 0 {
-			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return isExtracted(dir, name) }), result, nil
+		if err != nil || len(missing) == 0 {
+			return result, err
 		}
 		for _, target := range missing {
 			for ; target != "."; target = path.Dir(target) {
@@ -157,10 +154,10 @@ func extractAll(ctx context.Context, dir string, names []string, layers []Layer)
 			}
 		}
 		if err := Empty(dir); err != nil {
-			return nil, Result{}, err
+			return Result{}, err
 		}
 	}
-	return nil, Result{}, errors.New("the targets of the archive's hard links are missing")
+	return Result{}, errors.New("the targets of the archive's hard links are missing")
 }
 
 func extract(ctx context.Context, dir string, wanted func(string) bool, layers []Layer) (_ Result, missing []string, _ error) {

@@ -249,8 +249,8 @@ func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtim
 			}
 		}
 		source, err := l.sourceOf(b.Manifest, store.StoreReference)
-		if synced, folders := syncedFolders(b.Manifest, l.Claim.Spec); source == decide.MountsStore && len(folders) > 0 {
-			source, o.Folders = synced, folders
+		if synced, mounts := seedMounts(b.Manifest, l.Claim.Spec); l.isCopy() && source == decide.MountsStore && len(mounts) > 0 {
+			source, o.SeedMounts = synced, mounts
 		}
 		for _, a := range b.Artifacts {
 			if catalog.StoreOf(a) == source && err == nil {
