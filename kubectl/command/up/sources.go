@@ -21,7 +21,7 @@ type source struct {
 	BaseImage string `json:"baseImage,omitempty"`
 	// NoDump is true once up has explained why the service's database gets no recipe. Manifests do not contain it.
 	NoDump bool `json:"noDump,omitempty"`
-	// Plugin is the version of the plugin that last changed the environment's services. Manifests do not contain it.
+	// Plugin is the version of the plugin that last deployed a change of the environment. Manifests do not contain it.
 	Plugin string `json:"plugin,omitempty"`
 
 	compose.SecretUse
@@ -53,7 +53,7 @@ func (pl *planner) recordSources(p *deployPlan) {
 				Files: filesOf(pl.project), ImageGiven: pl.isImageGiven(written), BaseImage: baseImageOf(pl.project, written),
 				NoDump: stack.Dumps[name].Obstacle != "", Plugin: before[name].Plugin,
 			}
-			if p.changesServices() {
+			if p.deploysCurrentChart() {
 				record.Plugin = pl.plugin
 			}
 			all[name] = record

@@ -12,17 +12,19 @@ import (
 	"github.com/steading-dev/steading/internal/databases/serverconfig"
 )
 
-// changesServices reports whether a plan changes spec.services or spec.volumes, which also deploys the platform's current runtime chart.
-func (p *deployPlan) changesServices() bool {
-	was, now := p.stored.Spec, p.claim.Spec
-	return !equality.Semantic.DeepEqual(was.Services, now.Services) || !equality.Semantic.DeepEqual(was.Volumes, now.Volumes)
+// deploysCurrentChart reports whether a plan changes a field that makes the platform deploy its current runtime chart.
+func (p *deployPlan) deploysCurrentChart() bool {
+	fields := func(s steading.EnvironmentSpec) []any {
+		return []any{s.Services, s.Volumes, s.Runtime, s.Repository, s.Size}
+	}
+	return !equality.Semantic.DeepEqual(fields(p.stored.Spec), fields(p.claim.Spec))
 }
 
 // noteUpgrade notes the restarts of the first change after an upgrade of Steading. The user does not expect them, because the new plugin
 // may translate unchanged files differently, and the new runtime chart replaces every pod.
 func (pl *planner) noteUpgrade(p *deployPlan) {
 	hasRecords := pl.recordsSources && pl.project.Compose != nil && len(p.stored.Spec.Services) > 0
-	if !hasRecords || p.stored.Status.Power != steading.PowerRunning || !p.changesServices() || pl.hasChanged(p.stored) {
+	if !hasRecords || p.stored.Status.Power != steading.PowerRunning || !p.deploysCurrentChart() || pl.hasChanged(p.stored) {
 		return
 	}
 	p.notes.addf("This version of the plugin changes %s for the first time. After an upgrade, all of its services may restart.", p.claim.Name)
@@ -39,7 +41,7 @@ func (pl *planner) noteUpgrade(p *deployPlan) {
 	}
 }
 
-// hasChanged reports whether this version of the plugin has already changed the services of an environment.
+// hasChanged reports whether this version of the plugin has already deployed a change of an environment.
 func (pl *planner) hasChanged(e *steading.Environment) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(sourcesOf(e))), func(s source) bool { return s.Plugin == pl.plugin })
 }

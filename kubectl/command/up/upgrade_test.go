@@ -44,3 +44,11 @@ func TestOnlyTheFirstChangeAfterAnUpgradeWarnsOfLostMemory(t *testing.T) {
 		t.Errorf("up warns of a database that loses nothing:\n%s", out)
 	}
 }
+
+func TestAResizeAfterAnUpgradeWarnsOfLostMemory(t *testing.T) {
+	c := newUpgradedCluster(t, "redis:7")
+	c.wantExit("up --storage 13Gi", 0, "all of its services may restart", "a restart of cache loses the data")
+	if out := c.wantExit("up --storage 14Gi", 0); strings.Contains(out, "may restart") {
+		t.Errorf("a later resize announces restarts:\n%s", out)
+	}
+}
