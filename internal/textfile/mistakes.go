@@ -6,11 +6,13 @@ import (
 	"regexp"
 )
 
-// mistakes are the results of pasting text from a web page or a chat, which parsers report only as an unexpected token.
+// mistakes are the results of saving a file in a legacy encoding, or of pasting text from a web page or a chat, which
+// parsers report only as an unexpected token.
 var mistakes = []struct {
 	pattern *regexp.Regexp
 	cause   string
 }{
+	{regexp.MustCompile(`\x{fffd}`), "a character in another encoding: save the file as UTF-8"}, // The pattern matches any invalid byte.
 	{regexp.MustCompile("(?m)^```"), "a Markdown code fence: remove the lines with ```"},
 	{regexp.MustCompile(`[\x{a0}\x{202f}\x{200b}\x{feff}]`), "a no-break space or an invisible character: retype the line"},
 	{regexp.MustCompile(`[\x{2018}\x{2019}\x{201c}\x{201d}]`), `typographic quotes: use " or ' around a value`},

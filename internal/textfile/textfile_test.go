@@ -24,6 +24,7 @@ func TestDecodeHonorsAByteOrderMarkAndReplacesNothing(t *testing.T) {
 func TestAPastedMistakeIsNamedWithItsLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"a:\n\tb: c": "Line 2 has a tab", "```yaml\na: b": "Line 1 has a Markdown", "a:\n\n\u00a0b: c": "Line 3 has a no-break", "a: \u201cb\u201d": "typographic",
+		"a: b\nc: K\xf6ln": "Line 2 has a character in another encoding",
 	} {
 		if got := ExplainYAML(errors.New("invalid"), []byte(text)); !strings.Contains(got.Error(), want) {
 			t.Errorf("%q: got %q, want %q", text, got, want)

@@ -231,6 +231,7 @@ func TestInvalidFileReportsTheCause(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                     "the file is empty",
 		"{\n\"image\": \"a\"\n\"name\": 1}":    "line 3",
+		"{\n\"image\": \"K\xf6ln\"}":           "Line 2 has a character in another encoding",
 		"[]":                                   "one object",
 		"{}":                                   "set one of the keys image",
 		`{"image": ["a"]}`:                     "image cannot be of the type array",

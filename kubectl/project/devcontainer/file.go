@@ -15,6 +15,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/tailscale/hujson"
 
@@ -148,6 +149,9 @@ func (f *File) parse(text []byte) error {
 	text, err = hujson.Standardize(append(written, '\n'))
 	if err != nil {
 		return textfile.Explain(errors.New(strings.TrimPrefix(err.Error(), "hujson: ")), written)
+	}
+	if !utf8.Valid(text) { // The JSON decoder would silently replace the invalid bytes.
+		return textfile.Explain(errors.New("the file is not valid UTF-8"), text)
 	}
 	if json.Unmarshal(text, &f.keys) != nil {
 		return errors.New("the file must contain one object in braces")
