@@ -42,6 +42,9 @@ func showReport(out io.Writer, p *project.Project, report compose.Report, full b
 	if !slices.ContainsFunc(report.With(compose.Refused), func(f compose.Finding) bool { return f.Key != "--expose" }) {
 		return errors.New("nothing was started: correct --expose")
 	}
+	if p.Compose == nil {
+		return errors.New("nothing was started: correct the refused keys in devcontainer.json")
+	}
 	return errors.New("nothing was started: correct the refused keys in the compose file, or in an override file that you pass with -f. In an override file, \"KEY: !reset null\" removes a key")
 }
 

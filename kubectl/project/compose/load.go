@@ -86,7 +86,7 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	case errors.Is(err, ErrNoFile):
 		return nil, err
 	case err != nil:
-		return nil, fmt.Errorf("cannot read the compose file: %w", envfile.Explain(err, p.envFiles...))
+		return nil, fmt.Errorf("cannot read the compose file: %w", envfile.Explain(p.withUnsetVariables(err), p.envFiles...))
 	}
 	p.Warnings = slices.Concat(p.Warnings, p.unusedProfiles(), p.generatedInDotEnv())
 	p.Warnings = append(p.Warnings, envfile.Warnings(slices.Concat(p.envFiles, containerFiles(p.Project))...)...)

@@ -37,6 +37,15 @@ func explain(err error, files []string) error {
 	return err
 }
 
+// withUnsetVariables adds the variables that are not set to an error of the loader, which reports only the resulting empty value.
+func (p *Project) withUnsetVariables(err error) error {
+	unset := p.UnsetVariables()
+	if len(unset) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w\nThese variables are not set, and were replaced with an empty string: %s. Set them in .env or in the shell", err, strings.Join(unset, ", "))
+}
+
 // readRegular returns the text of a file, or nil if it cannot be read. It does not read a pipe, which the loader could not read again.
 func readRegular(file string) []byte {
 	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
