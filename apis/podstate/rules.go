@@ -117,5 +117,6 @@ func findsVolumes(_ *corev1.Pod, c corev1.ContainerStatus) bool {
 		Missing []string `json:"missingVolumes"`
 	}
 	ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
-	return c.Name == prepareContainer && ended != nil && json.Unmarshal([]byte(ended.Message), &report) == nil && len(report.Missing) > 0
+	checksVolumes := c.Name == prepareContainer || c.Name == names.ServiceContainer
+	return checksVolumes && ended != nil && json.Unmarshal([]byte(ended.Message), &report) == nil && len(report.Missing) > 0
 }

@@ -7,6 +7,7 @@
 package imageconfig
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -111,14 +112,26 @@ func (f Facts) CommandOf(r steading.Service) []string {
 
 func (f Facts) knowsCommand() bool { return f.NoCommand || len(f.Entrypoint)+len(f.Cmd) > 0 }
 
-// ReportOf returns what a pod's init container has reported. It returns false if there is no report, as with simulated pods.
+// ReportOf returns what a pod's init container has reported, or the unmounted VOLUMEs that a service's main container has found. It returns
+// false if there is no report, as with simulated pods.
 func ReportOf(pod *corev1.Pod) (imagevolumes.Report, bool) {
-	for _, c := range pod.Status.InitContainerStatuses {
-		for _, ended := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
-			if c.Name == imagevolumes.Container && ended != nil {
-				return imagevolumes.ParseReport(ended.Message)
-			}
+	if ended := lastExit(pod.Status.ContainerStatuses, names.ServiceContainer); ended != nil {
+		if report, _ := imagevolumes.ParseReport(ended.Message); len(report.Missing) > 0 {
+			return imagevolumes.Report{Missing: report.Missing}, true
 		}
 	}
+	if ended := lastExit(pod.Status.InitContainerStatuses, imagevolumes.Container); ended != nil {
+		return imagevolumes.ParseReport(ended.Message)
+	}
 	return imagevolumes.ParseReport(pod.Annotations[podstate.AnnotationReport])
+}
+
+// lastExit returns the latest termination of a container, or nil.
+func lastExit(all []corev1.ContainerStatus, name string) *corev1.ContainerStateTerminated {
+	for _, c := range all {
+		if c.Name == name {
+			return cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+		}
+	}
+	return nil
 }

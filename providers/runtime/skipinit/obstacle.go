@@ -1,6 +1,7 @@
 package skipinit
 
 import (
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -29,11 +30,21 @@ func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
 		switch {
 		case found && report.Agent == "":
 			return "the home volume does not allow executables or is nearly full: read the log of the container " + c.Name
-		case found && !ran(c, imageconfig.Of(d.Annotations)):
+		case found && ranOtherImage(own[0], c, imageconfig.Of(d.Annotations)):
 			return "the node and the registry have different images for this tag: specify the image by its digest, or give it a new tag"
 		}
 	}
 	return ""
+}
+
+// ranOtherImage reports whether a pod has run another image than the registry's. prepare is the status of an init container that has exited.
+func ranOtherImage(pod corev1.Pod, prepare corev1.ContainerStatus, image imageconfig.Facts) bool {
+	if preparesInImage(pod) {
+		return !ran(prepare, image)
+	}
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.Name == names.ServiceContainer && c.ImageID != "" && !ran(c, image)
+	})
 }
 
 // ran reports whether a container ran the image whose digest is image.Digest. It returns false if the node has a different image under the

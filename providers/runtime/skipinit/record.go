@@ -24,6 +24,10 @@ const (
 	annotationRecord = "steading.dev/prepared"
 )
 
+// AgentContainer is the name of the init container that only installs the agent. In a pod without it, [imagevolumes.Container] runs the
+// agent's image instead of the service's.
+const AgentContainer = "agent"
+
 // A Record describes the result of a full start.
 type Record struct {
 	// Preparation is the pod's [AnnotationPreparation].
@@ -103,7 +107,7 @@ func recordOf(pod corev1.Pod, image imageconfig.Facts, claims map[string]types.U
 		switch c.Name {
 		case imagevolumes.Container, names.RuntimeWaitContainer:
 			report, _ := imagevolumes.ParseReport(ended.Message)
-			if ended.ExitCode != 0 || report.Agent == "" || report.Outdated != "" || !ran(c, image) {
+			if ended.ExitCode != 0 || report.Agent == "" || report.Outdated != "" || preparesInImage(pod) && !ran(c, image) {
 				return nil
 			}
 			r.Report.Agent = report.Agent
@@ -128,6 +132,11 @@ func recordOf(pod corev1.Pod, image imageconfig.Facts, claims map[string]types.U
 		}
 	}
 	return r
+}
+
+// preparesInImage reports whether the init containers that prepare the volumes run the main container's image.
+func preparesInImage(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == AgentContainer })
 }
 
 func isUnprepared(pod corev1.Pod) bool { return podstate.Judge(&pod).State == podstate.Unprepared }

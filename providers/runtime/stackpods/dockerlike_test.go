@@ -44,7 +44,7 @@ func TestUlimitsReachTheAgentAndRunNoTaskAgain(t *testing.T) {
 		}
 	})
 	c := db.Spec.Template.Spec.Containers[0]
-	if c.Command[1] != service.UlimitCommand || !slices.Contains(c.Env, corev1.EnvVar{Name: service.UlimitsVariable, Value: `[{"name":"nofile","soft":100,"hard":-1}]`}) {
+	if !slices.Contains(c.Command, service.UlimitCommand) || !slices.Contains(c.Env, corev1.EnvVar{Name: service.UlimitsVariable, Value: `[{"name":"nofile","soft":100,"hard":-1}]`}) {
 		t.Errorf("the container runs %q with %v", c.Command, c.Env)
 	}
 	if !bytes.Equal(before.Settings[service.ChangeKey], migrate.Settings[service.ChangeKey]) {

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // A pod holds the intermediate state while a [Workload] is built for one container.
@@ -116,7 +117,7 @@ func (p *pod) commonSpec() corev1.PodSpec {
 		Affinity:                      p.singleCopy(),
 	}
 	if p.hasAgent() || p.extendsTrustStores() {
-		install := p.env.agentContainer(agentVolume, p.resources)
+		install := p.env.agentContainer(skipinit.AgentContainer, p.resources)
 		install.Args = []string{"install", agent.Path}
 		install.VolumeMounts = []corev1.VolumeMount{{Name: agentVolume, MountPath: agentMount().MountPath}}
 		spec.InitContainers = []corev1.Container{install}
@@ -160,10 +161,17 @@ func (p *pod) completeService() {
 	}
 	p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	p.spec.Volumes = append(p.spec.Volumes, p.volumes...)
-	p.spec.InitContainers = slices.Concat(p.spec.InitContainers, []corev1.Container{p.prepare(imagevolumes.Container, p.Image, p.resources)}, p.link)
+	start := service.Start{Wait: p.waits}
+	if p.canPrepareInAgentImage() {
+		start.Kept = p.plan.Kept
+		p.plan.Kept = nil
+		p.spec.InitContainers = []corev1.Container{p.installAndPrepare()}
+	} else {
+		p.spec.InitContainers = slices.Concat(p.spec.InitContainers, []corev1.Container{p.prepare(imagevolumes.Container, p.Image, p.resources)}, p.link)
+	}
 	main := p.main(names.ServiceContainer, p.Image)
 	main.VolumeMounts = append(slices.Clone(p.mounts), agentMount())
-	p.addWait(&main)
+	p.addStart(&main, start)
 	if p.Once {
 		p.spec.InitContainers = append(p.spec.InitContainers, main)
 		main = p.env.agentContainer("completed", p.resources)

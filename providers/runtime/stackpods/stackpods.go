@@ -59,6 +59,8 @@ type Input struct {
 	PassHomeSize bool
 	// WaitInInit makes every full start wait for dependencies in an init container, as with charts before 0.11.0.
 	WaitInInit bool
+	// PrepareInImage gives every service an init container in its own image, as with charts before 0.11.0.
+	PrepareInImage bool
 }
 
 // Values holds the runtime chart's values "stack" and "workloads". The chart's values.yaml describes them.

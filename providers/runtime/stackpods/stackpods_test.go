@@ -131,7 +131,7 @@ func TestUnsetVariablesReachTheAgentAndRunNoTaskAgain(t *testing.T) {
 	}
 	db, migrate := workloads("A", "B")
 	c := db.Spec.Template.Spec.Containers[0]
-	if c.Command[1] != service.UnsetCommand || !slices.Contains(c.Env, corev1.EnvVar{Name: service.UnsetVariable, Value: "A B"}) {
+	if !slices.Contains(c.Command, service.UnsetCommand) || !slices.Contains(c.Env, corev1.EnvVar{Name: service.UnsetVariable, Value: "A B"}) {
 		t.Errorf("it runs %q with %v", c.Command, c.Env)
 	}
 	_, before := workloads()
@@ -181,13 +181,20 @@ func (c *cluster) pods(name string) []corev1.Pod {
 	pod := corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		status := corev1.ContainerStatus{Name: container.Name, ImageID: "image@" + c.ran, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}}
+		if container.Image == c.in.Chart.Agent && container.Image != "" {
+			status.ImageID = container.Image
+		}
 		switch {
 		case container.Name == "prepare", container.Name == "services":
 			status.State.Terminated.Message = c.report
 		case name == "db" && container.Name == "service" && c.trouble != nil:
 			c.trouble(&status)
 		}
-		pod.Status.InitContainerStatuses = append(pod.Status.InitContainerStatuses, status)
+		if container.Name == pod.Spec.Containers[0].Name {
+			pod.Status.ContainerStatuses = append(pod.Status.ContainerStatuses, status)
+		} else {
+			pod.Status.InitContainerStatuses = append(pod.Status.InitContainerStatuses, status)
+		}
 	}
 	return []corev1.Pod{pod}
 }
@@ -206,7 +213,7 @@ func (c *cluster) deploy(stopped bool) string {
 	for i, container := range c.in.Workspace.Containers() {
 		w := v.Workloads[i]
 		c.deployments[container.Name] = &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Annotations: w.Annotations}, Spec: w.Spec}
-		if !slices.ContainsFunc(w.Spec.Template.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == "agent" }) {
+		if !slices.ContainsFunc(w.Spec.Template.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == "agent" || c.Name == "prepare" }) {
 			quick = append(quick, container.Name)
 		}
 	}
@@ -214,7 +221,9 @@ func (c *cluster) deploy(stopped bool) string {
 }
 
 func newCluster(t *testing.T) *cluster {
-	return &cluster{t: t, in: shop(), deployments: map[string]*appsv1.Deployment{}, report: `{"agent":".steading-agent/1-0000000a"}`, ran: digestA}
+	in := shop()
+	in.Chart.Agent = "agent:1"
+	return &cluster{t: t, in: in, deployments: map[string]*appsv1.Deployment{}, report: `{"agent":".steading-agent/1-0000000a"}`, ran: digestA}
 }
 
 func TestWhichStartsAreQuick(t *testing.T) {
@@ -283,7 +292,8 @@ func TestAMovedTagChangesTheCommandOnlyWithTheNextRestart(t *testing.T) {
 	c := newCluster(t)
 	c.deploy(false)
 	command := func() string {
-		return strings.Join(c.deployments["db"].Spec.Template.Spec.Containers[0].Command[1:], " ")
+		line := c.deployments["db"].Spec.Template.Spec.Containers[0].Command
+		return strings.Join(line[slices.Index(line, "init"):], " ")
 	}
 	c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestB, Cmd: []string{"other"}}
 	for range 2 {

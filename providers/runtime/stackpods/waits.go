@@ -44,15 +44,14 @@ func (p *pod) mountsFilesOfDependency() bool {
 	return false
 }
 
-// addWait makes the main container wait for p.waits before it runs its command.
-func (p *pod) addWait(c *corev1.Container) {
-	if len(p.waits) == 0 {
+// addStart makes the main container run the steps that the init containers have left out, before it runs its command.
+func (p *pod) addStart(c *corev1.Container, start service.Start) {
+	if len(start.Wait) == 0 && start.Kept == nil {
 		return
 	}
-	start := literal(agent.Path, service.StartCommand, service.Argument(service.Start{Wait: p.waits}))
-	c.Command = slices.Concat(start, p.agentWrappers(), p.commandLine(p.facts))
+	c.Command = slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), p.commandLine(p.facts))
 	c.Args = nil
-	if c.ReadinessProbe == nil && c.StartupProbe == nil {
+	if len(start.Wait) > 0 && c.ReadinessProbe == nil && c.StartupProbe == nil {
 		c.StartupProbe = commandStartedProbe()
 	}
 }

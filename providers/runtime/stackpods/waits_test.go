@@ -5,6 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
@@ -13,6 +16,7 @@ import (
 )
 
 func TestAFullStartWaitsInExactlyOneContainer(t *testing.T) {
+	isPrepare := func(c corev1.Container) bool { return c.Name == imagevolumes.Container }
 	type change func(in *Input, db, web *steading.Service)
 	shared := func(readOnly bool) change {
 		return func(_ *Input, db, web *steading.Service) {
@@ -53,7 +57,7 @@ func TestAFullStartWaitsInExactlyOneContainer(t *testing.T) {
 		waits := func(command []string) bool {
 			return strings.Contains(strings.Join(command, " "), names.HealthyHost("db"))
 		}
-		prepare, main := template.Spec.InitContainers[1], template.Spec.Containers[0]
+		prepare, main := template.Spec.InitContainers[slices.IndexFunc(template.Spec.InitContainers, isPrepare)], template.Spec.Containers[0]
 		if waits(main.Command) != tc.inMain || waits(prepare.Command) == tc.inMain || (template.Annotations[podstate.AnnotationWaits] != "") != tc.inMain {
 			t.Errorf("%s: the init container runs %q, and the main container runs %q", name, prepare.Command, main.Command)
 		}

@@ -2,15 +2,20 @@ package rollout
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/termination"
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 // Package podstate may not import the in-pod agent's packages, so it duplicates the agent's messages. This test checks that the copies
@@ -29,5 +34,20 @@ func TestPodstateMatchesTheAgentsMessages(t *testing.T) {
 		if got := podstate.Judge(pod).State; got != want {
 			t.Errorf("%s: the pod is %s, want %s", message, got, want)
 		}
+	}
+}
+
+func TestVolumesThatTheMainContainerFindsAreMounted(t *testing.T) {
+	exited := func(code int32, message string) corev1.ContainerState {
+		return corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code, Message: message}}
+	}
+	pod := fixture.Pod("a", corev1.PodStatus{
+		InitContainerStatuses: []corev1.ContainerStatus{{Name: imagevolumes.Container, State: exited(0, "{}")}},
+		ContainerStatuses:     []corev1.ContainerStatus{{Name: names.ServiceContainer, State: exited(1, `{"missingVolumes":["/data"]}`)}},
+	})
+	w := Workloads{pods: []corev1.Pod{pod}, deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("a", "1")}}
+	r, err := w.Evaluate(1, steading.PowerRunning, fixture.Now)
+	if state := podstate.Judge(&pod).State; err != nil || !r.Missing || state != podstate.FindsVolumes || !slices.Equal(w.Facts().Volumes, []string{"/data"}) {
+		t.Errorf("the pod is %s, the rollout is %+v, and the volumes are %v: %v", state, r, w.Facts().Volumes, err)
 	}
 }
