@@ -158,7 +158,8 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
-# To stop a container with another timeout than its pod's grace period. refuse-provider-elsewhere limits this to Steading's namespaces.
+# To stop a container with another timeout than its pod's grace period, and to remove a replaced pod as soon as it has exited.
+# refuse-provider-elsewhere limits this to Steading's namespaces.
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete]

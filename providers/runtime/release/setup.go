@@ -28,6 +28,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/release/colocate"
+	"github.com/steading-dev/steading/providers/runtime/release/exitedpods"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -91,6 +92,9 @@ func Setup(mgr ctrl.Manager, o Options) error {
 			reader: mgr.GetAPIReader(), watches: valueWatches, renderer: o.Render,
 			rights: tenantrefs.Permissions{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
 		},
+	}
+	if err := exitedpods.Setup(mgr, o.Options, o.ClusterSet); err != nil {
+		return err
 	}
 	w := enqueuer{cache: mgr.GetClient()}
 	watches := []runtimesource.Source{
