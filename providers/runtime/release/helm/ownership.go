@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"golang.org/x/sync/errgroup"
 	helmrelease "helm.sh/helm/v3/pkg/release"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -38,6 +39,26 @@ func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapp
 	}
 }
 
+// concurrentReads limits the requests that [Client.readAll] has in flight.
+const concurrentReads = 8
+
+// readAll returns the cluster's copy of each object, or nil for a missing object. An upgrade reads all of its objects before it changes the
+// first, so reading them one by one would delay each change by one round trip per object.
+func (c *Client) readAll(objs []*unstructured.Unstructured) ([]metav1.Object, error) {
+	found := make([]metav1.Object, len(objs))
+	reads, failed := errgroup.WithContext(context.Background())
+	reads.SetLimit(concurrentReads)
+	for i := 0; i < len(objs) && failed.Err() == nil; i++ {
+		reads.Go(func() error {
+			return Guard(func() (err error) {
+				found[i], err = c.live(objs[i])
+				return err
+			})
+		})
+	}
+	return found, reads.Wait()
+}
+
 // owns reports whether an object exists and belongs to the release.
 func (c *Client) owns(obj *unstructured.Unstructured) (bool, error) {
 	found, err := c.live(obj)
@@ -52,13 +73,13 @@ func (c *Client) disown(r *helmrelease.Release) error {
 	if err != nil {
 		return errors.Wrapf(err, "cannot read the manifest of Helm release %s", c.name)
 	}
+	existing, err := c.readAll(objs)
+	if err != nil {
+		return err
+	}
 	var ours []*unstructured.Unstructured
-	for _, obj := range objs {
-		found, err := c.live(obj)
-		if err != nil {
-			return err
-		}
-		if found == nil || found.GetAnnotations()[rollout.ReleaseNameAnnotation] == c.name {
+	for i, obj := range objs {
+		if found := existing[i]; found == nil || found.GetAnnotations()[rollout.ReleaseNameAnnotation] == c.name {
 			ours = append(ours, obj)
 		}
 	}
