@@ -15,7 +15,7 @@ import (
 // Without the anti-affinity, the strategy Recreate still keeps a change from starting a second copy. Only the replacement of a deleted or
 // evicted pod can start before that pod has exited.
 func (c *Client) fitAntiAffinity(ctx context.Context, w workload) error {
-	if w.GetKind() != "Deployment" || len(requiredAntiAffinity(w.Unstructured)) == 0 {
+	if w.GetKind() != kindDeployment || len(requiredAntiAffinity(w.Unstructured)) == 0 {
 		return nil
 	}
 	if w.keepsPods() {

@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	kindJob    = "Job"
-	kindSecret = "Secret"
-	kindClaim  = "PersistentVolumeClaim"
+	kindDeployment = "Deployment"
+	kindJob        = "Job"
+	kindSecret     = "Secret"
+	kindClaim      = "PersistentVolumeClaim"
 )
 
 // A kubeClient overrides how Helm's client handles hooks and Jobs.
@@ -54,6 +55,9 @@ func (c kubeClient) keeps(hook *unstructured.Unstructured) bool {
 // because users do not have permission to delete it.
 func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
 	hook := hookIn(l)
+	if hook == nil && c.helm.component == "" {
+		return c.createStack(l)
+	}
 	if hook == nil {
 		return c.Client.Create(l)
 	}

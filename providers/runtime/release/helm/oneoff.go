@@ -22,7 +22,7 @@ func (c *Client) skipOneOffs(objs []*unstructured.Unstructured) error {
 		case c.component != "" || obj.GetLabels()[names.LabelService] == "":
 		case obj.GetKind() == kindSecret:
 			err = markRolledBack(obj)
-		case obj.GetKind() == "Deployment":
+		case obj.GetKind() == kindDeployment:
 			err = replaceOneOffCommand(obj)
 		}
 		if err != nil {

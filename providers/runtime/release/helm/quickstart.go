@@ -23,7 +23,7 @@ func (c *Client) KeepQuickPods(templates map[string]string) { c.quick = template
 func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
 		template := obj.GetAnnotations()[skipinit.AnnotationTemplate]
-		if c.component != "" || obj.GetKind() != "Deployment" || template == c.quick[obj.GetLabels()[names.LabelService]] {
+		if c.component != "" || obj.GetKind() != kindDeployment || template == c.quick[obj.GetLabels()[names.LabelService]] {
 			continue
 		}
 		if err := undo(obj); err != nil {
@@ -39,7 +39,7 @@ func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 func includeUndone(original kube.ResourceList) error {
 	for _, before := range original {
 		quick, ok := before.Object.(*unstructured.Unstructured)
-		if !ok || quick.GetKind() != "Deployment" || !skipinit.SkipsInitContainers(quick) {
+		if !ok || quick.GetKind() != kindDeployment || !skipinit.SkipsInitContainers(quick) {
 			continue
 		}
 		live := *before

@@ -144,7 +144,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 
 // isLongRunning reports whether an object is a long-running workload: a Deployment or a StatefulSet.
 func isLongRunning(obj *unstructured.Unstructured) bool {
-	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
+	return obj.GetKind() == kindDeployment || obj.GetKind() == "StatefulSet"
 }
 
 // helmRecord reports whether an object imitates a Helm record by its labels, type or name.

@@ -76,14 +76,20 @@ func declaredBy(objs, hooks []*unstructured.Unstructured) retainedvolumes.Revisi
 			}
 			r.Sets = append(r.Sets, set)
 		}
-		for _, volume := range mapsAt(podIn(obj), "volumes") {
-			if claim, _, _ := unstructured.NestedString(volume, "persistentVolumeClaim", "claimName"); claim != "" {
-				r.Mounted = append(r.Mounted, claim)
-			}
-		}
+		r.Mounted = append(r.Mounted, claimsOf(obj)...)
 		addStrings(r.Mentioned, podIn(obj))
 	}
 	return r
+}
+
+// claimsOf returns the PersistentVolumeClaims that a workload's pod template refers to.
+func claimsOf(workload *unstructured.Unstructured) (all []string) {
+	for _, volume := range mapsAt(podIn(workload), "volumes") {
+		if claim, _, _ := unstructured.NestedString(volume, "persistentVolumeClaim", "claimName"); claim != "" {
+			all = append(all, claim)
+		}
+	}
+	return all
 }
 
 func isAutoscaled(workload *unstructured.Unstructured, objs []*unstructured.Unstructured) bool {
