@@ -146,3 +146,24 @@ func FuzzAServicesTextStaysText(f *testing.F) {
 		}
 	})
 }
+
+func TestAnUpgradeHasNothingToPatchInUnaffectedObjects(t *testing.T) {
+	spec := shop(t)
+	spec.Runtime = &steading.Runtime{Image: "node:22"}
+	v := withWorkloads(t, inputOf(t, spec, "a"))
+	v["version"] = "next"
+	v["workspace"] = map[string]any{"enabled": true, "ordinary": true}
+	objs, err := render(t, v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, obj := range objs {
+		raw, err := yaml.Marshal(obj.Object)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if text := string(raw); obj.GetKind() != "Deployment" && (strings.Contains(text, ": next\n") || strings.Contains(text, ": null\n")) {
+			t.Errorf("each upgrade patches this object:\n%s", text)
+		}
+	}
+}

@@ -7,7 +7,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-docker
   namespace: acme-dev
@@ -26,7 +25,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
@@ -45,7 +43,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -75,7 +72,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -208,7 +204,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -229,7 +224,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-mcp
   namespace: acme-dev
@@ -251,7 +245,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev

@@ -7,7 +7,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
@@ -26,7 +25,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -49,7 +47,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -182,7 +179,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -206,7 +202,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-git
   namespace: acme-dev
@@ -221,7 +216,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-variables
   namespace: acme-dev
@@ -234,7 +228,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-web
   namespace: acme-dev
@@ -255,7 +248,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-debug
   namespace: acme-dev
@@ -279,7 +271,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev

@@ -7,7 +7,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops-home
   namespace: acme-dev
@@ -26,7 +25,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -56,7 +54,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -189,7 +186,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev
@@ -210,7 +206,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-mcp
   namespace: acme-dev
@@ -232,7 +227,6 @@ metadata:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
     helm.sh/chart: runtime-0.11.0
   name: acme-devops
   namespace: acme-dev

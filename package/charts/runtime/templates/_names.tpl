@@ -14,8 +14,13 @@ app.kubernetes.io/instance: {{ include "runtime.name" . }}
 {{ include "runtime.selector" . }}
 app.kubernetes.io/component: devops
 app.kubernetes.io/part-of: steading
-app.kubernetes.io/version: {{ .Values.version | trunc 63 | trimAll "-_." | quote }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{- end }}
+
+{{/* Labels of the runtime's Deployment. No other object has the version, because each change would then patch that object. */}}
+{{- define "runtime.versionedLabels" -}}
+{{ include "runtime.labels" . }}
+app.kubernetes.io/version: {{ .Values.version | trunc 63 | trimAll "-_." | quote }}
 {{- end }}
 
 {{/* What a service's pod is found by: list of root and the service's name. Never changes. */}}

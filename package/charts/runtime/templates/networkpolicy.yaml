@@ -1,3 +1,5 @@
+{{- $hasRules := not .Values.workspace.ordinary }}
+{{- range .Values.workspace.ports }}{{ $hasRules = or $hasRules .exposed }}{{ end -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -8,7 +10,10 @@ spec:
   podSelector:
     matchLabels: {{- include "runtime.selector" . | nindent 6 }}
   policyTypes: [Ingress]
+  {{- /* Omit an empty list: the API server drops it, so each upgrade would patch it again. */}}
+  {{- if $hasRules }}
   ingress:
+  {{- end }}
   {{- range .Values.workspace.ports }}
   {{- if .exposed }}
   - ports:

@@ -16,7 +16,7 @@ kind: Deployment
 metadata:
   name: {{ .name }}
   namespace: {{ $.Release.Namespace }}
-  labels: {{- $labels | nindent 4 }}
+  labels: {{- ternary $labels (include "runtime.versionedLabels" $) (hasKey . "service") | nindent 4 }}
   annotations: {{ include "runtime.json" .annotations }}
 spec: {{ include "runtime.json" .spec }}
 {{- end }}
