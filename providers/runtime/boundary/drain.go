@@ -57,7 +57,8 @@ func (e *external) deleteVolumes(ctx context.Context, ns *corev1.Namespace) erro
 	}
 	for i := range all.Items {
 		claim := &all.Items[i]
-		if claim.DeletionTimestamp != nil {
+		// A claim that is newer than the deletion is in a successor's namespace, which a provider that was suspended meanwhile could see.
+		if claim.DeletionTimestamp != nil || claim.CreationTimestamp.After(ns.DeletionTimestamp.Time) {
 			continue
 		}
 		err := claims.Delete(ctx, claim.Name, *metav1.NewPreconditionDeleteOptions(string(claim.UID)))

@@ -99,6 +99,17 @@ func TestVolumesAreDeletedOnlyInATerminatingNamespace(t *testing.T) {
 	}
 }
 
+func TestVolumesOfASuccessorAreNotDeleted(t *testing.T) {
+	newer := &metav1.PartialObjectMetadata{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "home", CreationTimestamp: metav1.NewTime(now)},
+	}
+	w := newWorld(t, []runtime.Object{newer})
+	must(t, w.e.deleteVolumes(t.Context(), standing(terminating())))
+	_, err := w.e.metadata.Resource(deletionblockers.VolumeClaims).Namespace("acme-dev").Get(t.Context(), "home", metav1.GetOptions{})
+	must(t, err)
+}
+
 func TestProxyIsRemovedWithTheBoundaryOfADrainedNamespace(t *testing.T) {
 	w := newProxyWorld(t, steading.AllowedHost{Name: "example.com"})
 	must(t, w.e.Apply(t.Context(), w.b))
