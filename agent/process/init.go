@@ -67,6 +67,7 @@ func start(command []string, stdout, stderr *os.File) (*os.Process, error) {
 		return nil, fmt.Errorf("cannot run the command: %w. Set the claim's command to an executable that exists in the image", err)
 	}
 	_, noTerminal := unix.IoctlGetInt(0, unix.TIOCGPGRP)
+	skipPIDs()
 	main, err := os.StartProcess(program, command, &os.ProcAttr{ //nolint:gosec,nolintlint // The container's own command.
 		Files: []*os.File{os.Stdin, stdout, stderr},
 		Sys:   &syscall.SysProcAttr{Setpgid: true, Foreground: noTerminal == nil},
