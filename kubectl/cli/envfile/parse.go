@@ -111,8 +111,11 @@ func Load(parse dotenv.Parser, lookup Lookup, files ...string) (map[string]strin
 	return variables, nil
 }
 
-// CheckSize returns an error for a variable with which no process could start.
-func CheckSize(name, value string) error {
+// CheckVariable returns an error for a variable with which no process could start.
+func CheckVariable(name, value string) error {
+	if !utf8.ValidString(value) {
+		return fmt.Errorf("the value of %s is not valid UTF-8: save its file as UTF-8, or pass the value as a file", name)
+	}
 	if size := len(name) + len("=") + len(value); size > maxVariable {
 		return fmt.Errorf("the variable %s has %d bytes with its name, but Linux allows at most %d: pass the value as a file", name, size, maxVariable)
 	}

@@ -15,7 +15,7 @@ func (s *Settings) FileVariables() (map[string][]byte, error) {
 	}
 	all := map[string][]byte{}
 	for name, value := range variables {
-		if err := envfile.CheckSize(name, value); err != nil {
+		if err := envfile.CheckVariable(name, value); err != nil {
 			return nil, fmt.Errorf("cannot use --env-file: %w", err)
 		}
 		all[name] = []byte(value)

@@ -111,7 +111,7 @@ func IsSecretName(name string) bool {
 func fits(text string, most int) bool { return len(text) <= most && utf8.ValidString(text) }
 
 func (s *service) addSecretVariable(name, value string) {
-	if err := envfile.CheckSize(name, value); err != nil {
+	if err := envfile.CheckVariable(name, value); err != nil {
 		s.refuse("environment", "%v", err)
 	}
 	s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, From: s.storeInSecret(names.ComposeVariableKey(s.out.Name, name), []byte(value))})
