@@ -114,5 +114,5 @@ func TestAnUnreadableProjectIsReportedBeforeAMissingEnvironment(t *testing.T) {
 
 func TestAVariableInALegacyEncodingIsRefusedBeforeAnyChange(t *testing.T) {
 	c := newCluster(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: x, env_file: app.env}}}", "app.env": "CITY=K\xf6ln\n"})
-	c.wantExit("up", 1, "the value of CITY is not valid UTF-8", "nothing was started")
+	c.wantExit("up --dry-run=client", 1, "the value of CITY is not valid UTF-8", "nothing was started")
 }
