@@ -30,7 +30,8 @@ func (s *Seeding) Load(unpacked, volume string) (omitted []string, _ error) {
 		return nil, err
 	}
 	l := load{Seeding: s, own: r, seed: &round{data: DataOf(unpacked), folders: map[string]bool{".": true}}}
-	if _, err = r.record.open(); err == nil {
+	_, err = r.record.open()
+	if err == nil {
 		err = errors.Join(l.replaceData(), l.forgetDeliveries(selected.modified))
 	}
 	for _, name := range selected.omitted {
