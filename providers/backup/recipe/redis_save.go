@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-var errUnsaved = errors.New("the server cannot save the restored keys, so its next restart would discard them: enlarge its volume, or make it writable")
+var errUnsaved = errors.New("the server cannot write its snapshot, probably because its volume is full, so its next restart would discard the keys")
 
 // save makes a server that persists its data write a snapshot. By default, the next snapshot may be an hour away, so a power failure would
 // undo a restore that is recorded as complete. A server that forbids the command keeps its own schedule, but a failed write

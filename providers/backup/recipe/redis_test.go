@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"cmp"
 	"errors"
+	"fmt"
 	"net"
 	"strings"
 	"testing"
@@ -63,6 +64,14 @@ func TestOnlyAFailedWriteOfTheRestoredKeysIsAnError(t *testing.T) {
 		server := redis{target: Target{Host: answering(t, map[string]string{"SAVE": reply, "INFO persistence": "$2\r\nok\r\n"})}}
 		if err := server.with(t.Context(), func(c *redisConn) error { return c.save(t.Context()) }); !errors.Is(err, want) {
 			t.Errorf("%q: got %v, want %v", reply, err, want)
+		}
+	}
+}
+
+func TestARedisThatCannotSaveCountsAsOutOfSpace(t *testing.T) {
+	for cause, want := range map[error]bool{errUnsaved: true, refusalError("MISCONF Errors writing to the AOF file"): true, refusalError("NOPERM no"): false} {
+		if got := OutOfSpace(fmt.Errorf("cannot restore: %w", cause)); got != want {
+			t.Errorf("%v: got %t, want %t", cause, got, want)
 		}
 	}
 }

@@ -16,7 +16,9 @@ var noSpace = regexp.MustCompile(`No space left on device|Disk quota exceeded|co
 
 // OutOfSpace reports whether a restore has failed because the server's volume is full.
 func OutOfSpace(err error) bool {
-	return err != nil && (errors.Is(err, errNoSpace) || noSpace.MatchString(err.Error()))
+	// Redis does not report why a snapshot has failed. After a failure in the background, it rejects writes with MISCONF.
+	unsaved := errors.Is(err, errUnsaved) || refusedWith(err, "MISCONF")
+	return unsaved || err != nil && (errors.Is(err, errNoSpace) || noSpace.MatchString(err.Error()))
 }
 
 // A Sizer is a recipe that can measure its server's data.
