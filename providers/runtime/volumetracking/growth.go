@@ -38,7 +38,8 @@ func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
 			message := fmt.Sprintf("has %s, and could not be expanded to %s: %.300s", has, wants, framework.CleanMessage(condition.Message))
 			return &v1alpha1.Verdict{Reason: string(steading.ReasonResizeFailed), Message: message}
 		case corev1.PersistentVolumeClaimFileSystemResizePending:
-			v.Message = fmt.Sprintf("has %s, and will be expanded to %s when a pod mounts it", has, wants)
+			// The kubelet expands a mounted volume at its next sync of the pod, and any other volume at its next mount.
+			v.Message = fmt.Sprintf("has %s, and is waiting for the node to expand its file system to %s, which happens only while it is mounted", has, wants)
 		default:
 		}
 	}

@@ -104,7 +104,7 @@ func TestAVolumeIsGrownOnceItHasTheCapacity(t *testing.T) {
 		`{storage: 4Gi}`: "",
 		`{}`:             "",
 		`{storage: 2Gi}`: "Resizing: has 2Gi, and is waiting to be expanded to 4Gi",
-		`{storage: 2Gi}, conditions: [{type: FileSystemResizePending, status: "True"}]`:                  "Resizing: has 2Gi, and will be expanded to 4Gi when a pod mounts it",
+		`{storage: 2Gi}, conditions: [{type: FileSystemResizePending, status: "True"}]`:                  "Resizing: has 2Gi, and is waiting for the node to expand its file system to 4Gi, which happens only while it is mounted",
 		`{storage: 2Gi}, conditions: [{type: ControllerResizeError, status: "True", message: no quota}]`: "ResizeFailed: has 2Gi, and could not be expanded to 4Gi: no quota",
 		`{storage: 2Gi}, conditions: [{type: NodeResizeError, status: "True", message: bad block}]`:      "ResizeFailed: has 2Gi, and could not be expanded to 4Gi: bad block",
 	} {
