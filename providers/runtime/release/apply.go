@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"sync"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
@@ -44,8 +46,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 			case p.Component != nil:
 				return nil, e.deployComponent(ctx, p, want)
 			default:
-				e.saveBeforeStop(ctx, key, p)
-				return e.deploy(ctx, p, image)
+				return e.deploy(ctx, key, p, image)
 			}
 		})
 		e.operations.noteAsked(keyOf(mg), e.asked)
@@ -70,7 +71,7 @@ func rollbackRevisions(st v1alpha1.ReleaseObservation) (revisions []int64) {
 }
 
 // deploy deploys the runtime. It reuses the previously chosen image if that image still matches the parameters.
-func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, image *steading.ChosenImage) (*steading.ChosenImage, error) {
+func (e *external) deploy(ctx context.Context, key types.NamespacedName, p v1alpha1.ReleaseParameters, image *steading.ChosenImage) (*steading.ChosenImage, error) {
 	if e.settings.problem != nil {
 		return image, e.settings.problem
 	}
@@ -116,7 +117,8 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	e.keepStoppedLogs(ctx, p)
 	return image, e.settings.redact(h.Deploy(ctx, helm.Deployment{
 		Chart: chart, Values: vs, Labels: l, Circumstances: e.circumstances,
-		Description: fmt.Sprintf("version %s, %s", p.Version, p.Power),
+		Description:   fmt.Sprintf("version %s, %s", p.Version, p.Power),
+		BeforeUpgrade: func(kept []string) { e.saveBeforeStop(ctx, key, p, kept) },
 	}))
 }
 

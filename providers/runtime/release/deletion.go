@@ -186,12 +186,13 @@ func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
 	if !e.verdict.uninstall {
 		return nil
 	}
-	p := *mg.Spec.ForProvider.DeepCopy()
-	e.operations.begin(keyOf(mg), uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
+	p, key := *mg.Spec.ForProvider.DeepCopy(), keyOf(mg)
+	e.operations.begin(key, uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // The operation outlives the reconcile.
 		h, err := e.cluster.helm(ctx, p)
 		if err != nil {
 			return nil, err
 		}
+		e.saveBeforeStop(ctx, key, p, nil)
 		return nil, h.Uninstall()
 	})
 	return nil

@@ -65,17 +65,18 @@ func (e *external) saveFailure(ctx context.Context, mg *v1alpha1.Release, s obse
 	return *m.saveFailure
 }
 
-// saveBeforeStop makes the Redis servers that a deployment stops save their keys, and records a failure for [external.reportLostKeys]. The
-// stop proceeds in any case: the client library has already refused a user's stop, and an idle timeout does not get here.
-func (e *external) saveBeforeStop(ctx context.Context, release types.NamespacedName, p v1alpha1.ReleaseParameters) {
-	stopped := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return !stoporder.IsStopped(p, c) })
+// saveBeforeStop makes the Redis servers save their keys, except for those of the kept Deployments, and records a failure for
+// [external.reportLostKeys]. The stop, replacement or deletion of their pods proceeds in any case: the client library has already refused a
+// user's command, and an idle timeout does not get here.
+func (e *external) saveBeforeStop(ctx context.Context, release types.NamespacedName, p v1alpha1.ReleaseParameters, kept []string) {
+	stopped := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return slices.Contains(kept, stoporder.DeploymentName(p, c)) })
 	switch f, responded := e.saveKeys(ctx, p, stopped); {
 	case f.Cause != "":
 		lost := &v1alpha1.LostKeys{Message: f.Cause, At: metav1.NewTime(e.o.Clock.Now().Truncate(time.Second))}
 		e.operations.lostKeys.Store(release, lost)
 		warning := event.Warning(event.Reason(steading.ReasonKeysLost), errors.New("the stop discards recent changes: "+f.Cause))
 		e.o.Claims.Event(ctx, framework.EnvironmentClaim(p.Claim), warning)
-	case responded:
+	case responded && p.Power == steading.PowerStopped: // A further change must not remove the report before anyone has read it.
 		e.operations.lostKeys.Store(release, (*v1alpha1.LostKeys)(nil))
 	}
 }

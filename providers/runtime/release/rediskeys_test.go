@@ -1,6 +1,7 @@
 package release
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -75,5 +76,42 @@ func TestAStopReportsTheKeysThatRedisCouldNotSave(t *testing.T) {
 		if end(w); w.mg.Status.AtProvider.LostKeys != nil {
 			t.Errorf("%s: the status still says %+v", name, w.mg.Status.AtProvider.LostKeys)
 		}
+	}
+}
+
+func TestAChangeReportsLostKeysOnlyIfItReplacesThePodOfRedis(t *testing.T) {
+	const deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: acme-devops}, spec: {template: {spec: {containers: [{name: c, image: %q}]}}}}`
+	for image, lost := range map[string]bool{"redis:7": false, "redis:7-alpine": true} {
+		w := newWorld(t)
+		w.output = unsaved
+		w.template = fmt.Sprintf(deployment, "redis:7")
+		w.runs(nil)
+		w.runsRedis(steading.PowerRunning)
+		w.template = fmt.Sprintf(deployment, image)
+		p := w.mg.Spec.ForProvider
+		p.Version = "8"
+		w.e.circumstances.Databases.Allow = nil // The change needs no backup.
+		if _, err := w.e.deploy(t.Context(), keyOf(w.mg), p, nil); err != nil {
+			t.Fatal(err)
+		}
+		if _, reported := w.e.operations.lostKeys.Load(keyOf(w.mg)); reported != lost || (len(w.commands) > 0) != lost {
+			t.Errorf("%s: the loss is reported: %t, after the commands %q", image, reported, w.commands)
+		}
+	}
+}
+
+func TestADeletionReportsTheKeysThatRedisCouldNotSave(t *testing.T) {
+	w := newWorld(t)
+	w.output = unsaved
+	w.runsRedis(steading.PowerRunning)
+	w.e.verdict.uninstall = true
+	must(t, w.e.Delete(t.Context(), w.mg))
+	w.e.operations.wg.Wait()
+	var all string
+	for len(w.events.Events) > 0 {
+		all += <-w.events.Events
+	}
+	if !strings.Contains(all, string(steading.ReasonKeysLost)) {
+		t.Errorf("the events are %q", all)
 	}
 }

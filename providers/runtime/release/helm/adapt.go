@@ -32,6 +32,7 @@ func (c *Client) adapt(ctx context.Context, r *review, d Deployment, from origin
 	if err != nil {
 		return err
 	}
+	r.kept = keptDeployments(all)
 	errs := make([]error, len(all))
 	var dryRuns sync.WaitGroup
 	for i, w := range all {

@@ -21,6 +21,9 @@ type Deployment struct {
 	Saved func() (chartsecrets.List, error)
 	// HasOtherOS is true if the cluster has nodes that do not run Linux. Only then do a component's pods get a selector for Linux nodes.
 	HasOtherOS bool
+	// BeforeUpgrade is called once an upgrade has been rendered and checked, with the names of the Deployments that keep their running pods.
+	// It may be nil.
+	BeforeUpgrade func(kept []string)
 	Circumstances
 }
 
@@ -61,6 +64,9 @@ func (c *Client) Deploy(ctx context.Context, d Deployment) error {
 	if from.last == nil {
 		err = c.install(p)
 	} else {
+		if d.BeforeUpgrade != nil {
+			d.BeforeUpgrade(p.kept)
+		}
 		err = c.upgrade(p)
 	}
 	if errors.As(err, new(*RefusedError)) { // Helm has not run.

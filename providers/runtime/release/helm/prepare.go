@@ -34,6 +34,8 @@ type prepared struct {
 	checksRoom bool
 	// first is true if no revision of the release has succeeded.
 	first bool
+	// kept names the Deployments that keep their running pods.
+	kept []string
 }
 
 // prepare renders and checks the chart, so that it is rejected before Helm writes anything.
@@ -70,6 +72,7 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	p.volumes = declaredBy(passed.objects, passed.hooks)
 	p.checksRoom = c.component != "" && !from.stoppedWith(d.Labels) // Nothing may prevent a stop.
 	p.first = from.succeeded == nil
+	p.kept = passed.kept
 	err = p.addHooks(passed.hooks, from, d.Content)
 	return p, err
 }

@@ -31,6 +31,8 @@ type review struct {
 	// closed lists the types of sign-in bypass that were removed.
 	closed   []string
 	refusals []refusal
+	// kept is set by [Client.adapt] to the names of the Deployments that keep their running pods.
+	kept []string
 }
 
 // A refusal groups the objects that were rejected for one reason. Its message names the first object.

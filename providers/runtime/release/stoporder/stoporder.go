@@ -175,11 +175,15 @@ func runs(c steading.Container, pod corev1.Pod) bool {
 
 // deployment returns a container's Deployment, with only its name and namespace set.
 func (s Stack) deployment(c steading.Container) *appsv1.Deployment {
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.Release.Namespace, Name: names.ServiceWorkload(s.Release.Identity.Tenant, c.Name)}}
+	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.Release.Namespace, Name: DeploymentName(s.Release, c)}}
+}
+
+// DeploymentName returns the name of a container's Deployment.
+func DeploymentName(p v1alpha1.ReleaseParameters, c steading.Container) string {
 	if c.IsRuntime() {
-		d.Name = s.Release.ReleaseName
+		return p.ReleaseName
 	}
-	return d
+	return names.ServiceWorkload(p.Identity.Tenant, c.Name)
 }
 
 func (s Stack) scaleDown(ctx context.Context, c steading.Container) error {
