@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 )
 
 const pollInterval = 100 * time.Millisecond
@@ -22,7 +23,7 @@ func awaitFull(ctx context.Context, folder string, size int64) error {
 	// used is an upper bound on the directory's current size, which is unknown at first.
 	used, diskBefore := size, int64(0)
 	for {
-		disk, err := diskspace.Measure(folder)
+		disk, err := statfs.Measure(folder)
 		if err != nil {
 			return err
 		}

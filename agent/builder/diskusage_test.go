@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 	"github.com/steading-dev/steading/test/harness/needs"
 )
 
@@ -22,7 +22,7 @@ func TestACacheOfManySmallFilesCountsAsFull(t *testing.T) {
 	if err := awaitFull(once, dir, 16<<20); !errors.Is(err, context.Canceled) {
 		t.Fatalf("an empty volume: got %v", err)
 	}
-	disk, err := diskspace.Measure(dir)
+	disk, err := statfs.Measure(dir)
 	for i := int64(0); err == nil && i < disk.Inodes*92/100; i++ {
 		err = os.WriteFile(filepath.Join(dir, strconv.FormatInt(i, 10)), nil, 0o600)
 	}

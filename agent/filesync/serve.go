@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 )
 
 type server struct {
@@ -47,7 +48,7 @@ func Serve(volume string, in io.Reader, out io.Writer) error {
 // explainFull returns the error for a volume that has no free blocks or inodes.
 func explainFull(volume string) error {
 	state, remedy := "is full", "raise "+diskspace.SizeField(names.ProjectVolume)
-	if u, err := diskspace.Measure(volume); err == nil && u.Inodes > 0 && u.FreeInodes == 0 && u.FreeBytes > u.Bytes/10 {
+	if u, err := statfs.Measure(volume); err == nil && u.Inodes > 0 && u.FreeInodes == 0 && u.FreeBytes > u.Bytes/10 {
 		state = fmt.Sprintf("has used all its %d inodes, which limit the number of files", u.Inodes)
 	}
 	return fmt.Errorf("the project's volume %s: delete files in it with kubectl steading exec, or %s and run kubectl steading up", state, remedy)

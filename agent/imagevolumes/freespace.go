@@ -6,13 +6,14 @@ import (
 	"fmt"
 
 	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 )
 
 const mebi = 1 << 20
 
 // checkFreeSpace returns an error if the volume's file system has less free space than a plan needs.
 func (j Job) checkFreeSpace(path string, p *plan) error {
-	disk, err := diskspace.Measure(j.Volume)
+	disk, err := statfs.Measure(j.Volume)
 	free := disk.FreeBytes + disk.ReservedBytes
 	if err != nil || p.bytes <= free {
 		return nil //nolint:nilerr // Without a measurement, the copy still fails if the volume is full.

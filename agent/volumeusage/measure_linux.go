@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/mountpoint"
 	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 )
 
 // failureOptions are the superblock options of a file system that rejects writes. After an error, ext4 sets "ro" or "emergency_ro",
@@ -31,7 +32,7 @@ func Measure(paths []string) Report {
 }
 
 func measure(mounts []*procfs.MountInfo, path string) (diskspace.Usage, error) {
-	u, err := diskspace.Measure(path)
+	u, err := statfs.Measure(path)
 	if err != nil {
 		return u, err
 	}

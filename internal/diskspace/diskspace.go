@@ -1,4 +1,4 @@
-// Package diskspace measures file systems, and computes the volume size to advise when one is too small.
+// Package diskspace describes the usage of file systems, and computes the volume size to advise when one is too small. It does no I/O.
 package diskspace
 
 // Usage describes a mounted file system. For a volume that is a directory, that is the whole disk.

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 	"github.com/steading-dev/steading/providers/backup/recipe"
 	"github.com/steading-dev/steading/providers/backup/volumearchive"
 )
@@ -52,7 +53,7 @@ func measure(dir string) (diskspace.Usage, error) {
 	if unix.Statfs(dir, &s) == nil && (s.Type == zfsMagic || s.Type == unix.BTRFS_SUPER_MAGIC) {
 		return diskspace.Usage{}, nil
 	}
-	usage, err := diskspace.Measure(dir)
+	usage, err := statfs.Measure(dir)
 	if s.Type != unix.EXT4_SUPER_MAGIC {
 		usage.Inodes = 0
 	}

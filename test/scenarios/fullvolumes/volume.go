@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/internal/diskspace"
+	"github.com/steading-dev/steading/internal/diskspace/statfs"
 )
 
 const fillerFile = "filler"
@@ -74,7 +74,7 @@ func (v *volume) nearlyFull(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, ignoreUnmounted(err)
 	}
-	usage, err := diskspace.Measure(dir.Name())
+	usage, err := statfs.Measure(dir.Name())
 	return usage.FreeBytes < usage.Bytes/10, errors.Join(err, dir.Close())
 }
 
