@@ -25,31 +25,32 @@ import (
 )
 
 type options struct {
-	Only     string          `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,days,store,night,database,ssh,mcp,login,page,gate,egress,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the egress proxy, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, a night of backups, or the backups and clones of a database, and leave what was measured of the others as it is."`
-	Release  string          `placeholder:"VERSION" help:"Measure the images, changes, sync, burst and database of an earlier release, such as v0.9.0, for comparison."`
-	Rounds   int             `default:"20" help:"Rounds of each latency."`
-	Idle     []int           `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
-	Burst    int             `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
-	Large    bool            `help:"Measure with 1,000 idle environments too."`
-	Quiet    time.Duration   `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
-	Images   imagesOptions   `embed:""`
-	SSH      sshOptions      `embed:""`
-	MCP      mcpOptions      `embed:""`
-	Login    loginOptions    `embed:""`
-	Page     pageOptions     `embed:""`
-	Stack    stackOptions    `embed:""`
-	Changes  changesOptions  `embed:""`
-	Sync     syncOptions     `embed:""`
-	Builds   buildsOptions   `embed:""`
-	Gate     gateOptions     `embed:""`
-	Egress   egressOptions   `embed:""`
-	Runners  runnersOptions  `embed:""`
-	Forge    forgeOptions    `embed:""`
-	Engines  enginesOptions  `embed:""`
-	Backups  backupsOptions  `embed:""`
-	Night    nightOptions    `embed:""`
-	Database databaseOptions `embed:""`
-	Out      string          `default:"docs/benchmarks.json" help:"File to write what was measured to."`
+	Only       string            `enum:",environments,burst,images,kubernetes,runners,forge,engines,backups,buckets,pauses,days,store,night,database,ssh,mcp,login,page,gate,egress,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, MCP, a stack, its changes, the sync or builds on a real node, the comparison with plain Kubernetes, the login, the hosted page, the gate, the egress proxy, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, a night of backups, or the backups and clones of a database, and leave what was measured of the others as it is."`
+	Release    string            `placeholder:"VERSION" help:"Measure the images, changes, sync, burst and database of an earlier release, such as v0.9.0, for comparison."`
+	Rounds     int               `default:"20" help:"Rounds of each latency."`
+	Idle       []int             `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
+	Burst      int               `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
+	Large      bool              `help:"Measure with 1,000 idle environments too."`
+	Quiet      time.Duration     `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
+	Images     imagesOptions     `embed:""`
+	Kubernetes kubernetesOptions `embed:""`
+	SSH        sshOptions        `embed:""`
+	MCP        mcpOptions        `embed:""`
+	Login      loginOptions      `embed:""`
+	Page       pageOptions       `embed:""`
+	Stack      stackOptions      `embed:""`
+	Changes    changesOptions    `embed:""`
+	Sync       syncOptions       `embed:""`
+	Builds     buildsOptions     `embed:""`
+	Gate       gateOptions       `embed:""`
+	Egress     egressOptions     `embed:""`
+	Runners    runnersOptions    `embed:""`
+	Forge      forgeOptions      `embed:""`
+	Engines    enginesOptions    `embed:""`
+	Backups    backupsOptions    `embed:""`
+	Night      nightOptions      `embed:""`
+	Database   databaseOptions   `embed:""`
+	Out        string            `default:"docs/benchmarks.json" help:"File to write what was measured to."`
 
 	source source
 }

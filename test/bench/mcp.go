@@ -105,6 +105,11 @@ func (b *mcpBench) hostedAgent(ctx context.Context) (*mcp.ClientSession, error) 
 
 func callTool(ctx context.Context, agent *mcp.ClientSession, tool string, arguments harness.Arguments) error {
 	arguments["environment"] = "dev"
+	return callAnyTool(ctx, agent, tool, arguments)
+}
+
+// callAnyTool also calls the tools that take no environment.
+func callAnyTool(ctx context.Context, agent *mcp.ClientSession, tool string, arguments harness.Arguments) error {
 	result, err := agent.CallTool(ctx, &mcp.CallToolParams{Name: tool, Arguments: arguments})
 	if err == nil && result.IsError {
 		text, _ := json.Marshal(result.Content) //nolint:errchkjson // It was just decoded from JSON.

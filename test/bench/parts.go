@@ -16,6 +16,7 @@ const (
 	onlyEnvironments = "environments"
 	onlyBurst        = "burst"
 	onlyImages       = "images"
+	onlyKubernetes   = "kubernetes"
 	onlySSH          = "ssh"
 	onlyMCP          = "mcp"
 	onlyLogin        = "login"
@@ -106,6 +107,7 @@ func (o *options) parts() []part {
 		}},
 		{name: onlyDatabase, measure: o.measureDatabase},
 		{name: onlyImages, measure: o.measureImages},
+		{name: onlyKubernetes, measure: o.measureKubernetes},
 		{name: onlySSH, measure: o.measureSSH},
 		{name: onlyMCP, measure: o.measureMCP},
 		{name: onlyLogin, measure: func(ctx context.Context, r *figures.Run) (err error) {

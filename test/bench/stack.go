@@ -217,12 +217,13 @@ func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes,
 	return err
 }
 
-// run runs the tool in a directory, and returns its standard output.
-func (s *stackTool) run(ctx context.Context, folder, line string) (string, error) {
+// run runs the tool in a directory, and returns its standard output. It appends the arguments in verbatim to those in line.
+func (s *stackTool) run(ctx context.Context, folder, line string, verbatim ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, stackTimeout)
 	defer cancel()
 	var said strings.Builder
 	cmd := s.command(ctx, folder, line)
+	cmd.Args = append(cmd.Args, verbatim...)
 	cmd.Stderr = &said
 	out, err := cmd.Output()
 	if err != nil {

@@ -19,6 +19,10 @@ const (
 	goalGrowthTime   = 11
 	goalGrowthMemory = 1.1
 
+	// These goals are multiples of the baselines.
+	goalBackupToRestic = 1
+	goalCloneToCopy    = 6
+
 	secondsFormat, megabytesFormat, mebibytesFormat = "%.1f s", "%.1f MB", "%.0f MiB"
 )
 
@@ -140,6 +144,10 @@ func (g *Growth) Comparisons() []FigurePair {
 }
 
 func (r *Run) databaseGoals(t *strings.Builder) {
+	if d := r.Database(); d != nil {
+		FigurePair{"`backup --files` of a database", d.Backup.Seconds, d.Baselines.Verified(), secondsFormat, goalBackupToRestic}.write(t, "restic with its check")
+		FigurePair{"plain `clone` of a database", d.Clone, d.Baselines.Copy, secondsFormat, goalCloneToCopy}.write(t, "`cp -a`")
+	}
 	for _, c := range r.DatabaseComparisons() {
 		c.write(t, databaseGoalRelease)
 	}

@@ -34,6 +34,8 @@ func TestDatabaseIsShownOnceMeasured(t *testing.T) {
 		"2.00 times as long as restic, and 5.00 times as long as `cp -a`. The backup pod used 80 MiB of memory.\n\n## ",
 		"| `backup --files` of a database, against v0.8.0 | <= 0.5 times | 0.50 (40.0 s against 80.0 s) | met |",
 		"| <= 0.7 times | 1.00 (20.0 s against 20.0 s) | **missed** |",
+		"against restic with its check | <= 1 times | 2.00 (40.0 s against 20.0 s) | **missed** |",
+		"against `cp -a` | <= 6 times | 10.00 (80.0 s against 8.0 s) | **missed** |",
 		"| size of that backup | 700.0 MB | 700.0 MB | 1.00 |",
 		"against a tenth of its 20000 MiB | <= 11 times | 12.00 (480.0 s against 40.0 s) | **missed** |",
 		"| what | 20000 MiB | 2000 MiB | ratio |",

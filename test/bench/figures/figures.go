@@ -45,6 +45,8 @@ type Run struct {
 	Forge *Forge `json:"forge,omitempty"`
 	// Images holds the measurements of environments with their own images, on a real node.
 	Images *Images `json:"images,omitempty"`
+	// Kubernetes holds the comparison with plain Kubernetes.
+	Kubernetes *Kubernetes `json:"kubernetes,omitempty"`
 	// Sync holds the measurements of syncing a project's directory.
 	Sync *Sync `json:"sync,omitempty"`
 	// Builds holds the measurements of in-cluster image builds.

@@ -12,6 +12,7 @@ func compared(t *testing.T) *Run {
 	if err != nil {
 		t.Fatal(err)
 	}
+	r.Kubernetes = nil
 	cost := func(seconds float64) *Load {
 		return &Load{Requests: map[string]float64{"Helm": 51, "crossplane": 200}, CPU: map[string]float64{APIServer: seconds}}
 	}
