@@ -60,7 +60,7 @@ func writeProgram(file string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	dir, err := os.Open(filepath.Dir(file))
+	dir, err := os.Open(filepath.Dir(file)) //nolint:gosec // Our own directory.
 	if err != nil {
 		return err
 	}
