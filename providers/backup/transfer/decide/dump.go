@@ -69,12 +69,12 @@ func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
 }
 
 // SafetyDump chooses the data stores of a safety copy. A safety copy copies the volumes of stopped servers, which also works for a database
-// that no longer starts. Only the servers that would restart empty or sealed keep running, and are dumped.
+// that no longer starts. Only the servers that would restart empty, sealed or without their recent keys keep running, and are dumped.
 func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	var running []string
 	for _, s := range in.Stores {
 		sealed := datastores.TraitsOf(s.Kind).StaysUp && Includes(restored, s.StoreReference)
-		if !in.Stopped && s.Broken == "" && (WithoutVolume(s) || sealed) {
+		if !in.Stopped && s.Broken == "" && (WithoutVolume(s) || sealed || mayNotSave(in, s)) {
 			running = append(running, groupOf(s))
 		}
 	}

@@ -22,7 +22,7 @@ type InMemory struct {
 }
 
 // PlanInMemory returns the treatment of the in-memory servers among the services and the components. planned holds the stores of the backup.
-// isFailing reports whether a volume of spec.volumes is nearly full or read-only.
+// isFailing reports whether a volume of spec.volumes is among in.Failing.
 func PlanInMemory(in Inventory, services []steading.Container, planned []v1alpha1.StoreProgress, isFailing func(volume string) bool) (plan InMemory) {
 	for _, c := range services {
 		if in.Stopped || c.IsRuntime() || isDumped(c, planned) {
@@ -59,5 +59,12 @@ func isDumped(c steading.Container, planned []v1alpha1.StoreProgress) bool {
 	return slices.ContainsFunc(c.Stores, func(s steading.Store) bool {
 		ref := runtimev1.StoreReference{Component: names.RuntimeContainer, Name: names.ServiceStore(c.Name, s.Name), Kind: datastores.Store(s).Kind()}
 		return !s.External() && Includes(planned, ref)
+	})
+}
+
+// mayNotSave reports whether a store is a Redis server that may be unable to write its keys to disk when it stops.
+func mayNotSave(in Inventory, s runtimev1.FoundStore) bool {
+	return s.Kind == datastores.Redis && slices.ContainsFunc(in.Stores, func(v runtimev1.FoundStore) bool {
+		return slices.Contains(in.Failing, v.VolumeClaim) && slices.Contains(v.Users, s.Workload)
 	})
 }

@@ -19,6 +19,8 @@ type Inventory struct {
 	runtimev1.Inventory
 	// Stopped is true if the environment is stopped.
 	Stopped bool
+	// Failing names the volume claims that were nearly full or read-only when they were last measured.
+	Failing []string
 }
 
 // Find returns the data store that ref names, or nil.

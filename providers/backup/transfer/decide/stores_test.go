@@ -213,3 +213,21 @@ func TestAVolumeThatIsBeingDeletedNeedsItsDump(t *testing.T) {
 		}
 	}
 }
+
+func TestASafetyCopyDumpsARedisServerWhoseVolumeIsFull(t *testing.T) {
+	const cache = "Deployment/cache"
+	server := runtimev1.FoundStore{
+		StoreReference: runtimev1.StoreReference{Component: names.RuntimeContainer, Name: "cache", Kind: datastores.Redis},
+		Workload:       cache, Host: "cache", Capacity: 1 << 30,
+	}
+	volume := runtimev1.FoundStore{
+		StoreReference: runtimev1.StoreReference{Component: names.RuntimeContainer, Name: "keys", Kind: datastores.Volume},
+		VolumeClaim:    "claim", Users: []string{cache}, Covered: true, CoveredBy: cache, Capacity: 1 << 30,
+	}
+	for failing, want := range map[string]string{"claim": "devops/cache[Deployment/cache]", "other": "devops/keys[]"} {
+		in := Inventory{Inventory: runtimev1.Inventory{Stores: []runtimev1.FoundStore{server, volume}}, Failing: []string{failing}}
+		if have := walkDump(in, SafetyDump(in, in.All())); have != want {
+			t.Errorf("with the full volume %q, the safety copy has %s, want %s", failing, have, want)
+		}
+	}
+}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/lastworking"
 	"github.com/steading-dev/steading/providers/backup/transfer/writebundle"
@@ -20,8 +19,6 @@ func inMemory(w writebundle.Writer, planned []v1alpha1.StoreProgress) decide.InM
 		containers = slices.Clone(spec.Containers())
 	}
 	return decide.PlanInMemory(in, containers, planned, func(volume string) bool {
-		return slices.ContainsFunc(w.Runtime.Status.AtProvider.Volumes.With(""), func(v runtimev1.RecordedVolume) bool {
-			return v.Fault != nil && v.Name == names.VolumeClaim(release.Identity.Tenant, volume)
-		})
+		return slices.Contains(in.Failing, names.VolumeClaim(release.Identity.Tenant, volume))
 	})
 }

@@ -173,7 +173,13 @@ func (r *Run) CheckHasData() error {
 func (r *Run) Inventory() decide.Inventory {
 	in := *r.Task.Seen().Inventory
 	power := cmp.Or(in.Power, r.Runtime.Spec.ForProvider.Power) // Before v0.8.0, the inventory had no power state.
-	return decide.Inventory{Inventory: in, Stopped: power == steading.PowerStopped}
+	var failing []string
+	for _, v := range r.Runtime.Status.AtProvider.Volumes.With("") {
+		if v.Fault != nil {
+			failing = append(failing, v.Name)
+		}
+	}
+	return decide.Inventory{Inventory: in, Stopped: power == steading.PowerStopped, Failing: failing}
 }
 
 // Tenant returns the name of the environment's tenant.
