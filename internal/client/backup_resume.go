@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -18,6 +19,9 @@ const resumeWithin = 10 * time.Minute
 
 // reportWithin limits the wait for a claim's status after a failed refresh.
 const reportWithin = time.Minute
+
+// dataKeptLag is how long the condition DataKept may describe an earlier restore after the pause has ended.
+const dataKeptLag = 5 * time.Second
 
 // AwaitResumed waits until the given backup or restore no longer pauses the environment, so that the next command finds the environment
 // running. The finished backup or restore is valid regardless of the outcome of this wait.
@@ -38,11 +42,23 @@ func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, hold
 	switch {
 	case err != nil:
 		display.Sayf(lines.out, "The environment may still be paused. To see the cause: kubectl steading why %s", NameOf(e))
-	case restored && last.Status.GetCondition(steading.ConditionDataKept).Reason == steading.ReasonRestoreUnfinished:
+	case restored && isPartlyRestored(last) && c.staysPartlyRestored(ctx, ref):
 		display.Sayf(lines.out, "An earlier restore has left other data incomplete. To see the remedies: kubectl steading why %s", NameOf(e))
 	case restored && stopped && !isReady(last):
 		display.Sayf(lines.out, "The environment is not running yet. To see the cause: kubectl steading why %s", NameOf(e))
 	}
+}
+
+// staysPartlyRestored reports whether a claim still reports an unfinished restore after [dataKeptLag].
+func (c *Client) staysPartlyRestored(ctx context.Context, ref Ref) bool {
+	return errors.Is(Await(ctx, dataKeptLag, func(ctx context.Context) (bool, error) {
+		e, err := Get[steading.Environment](ctx, c, ref)
+		return err == nil && !isPartlyRestored(e), nil
+	}), ErrTimeout)
+}
+
+func isPartlyRestored(e *steading.Environment) bool {
+	return e.Status.GetCondition(steading.ConditionDataKept).Reason == steading.ReasonRestoreUnfinished
 }
 
 // AwaitKeptStopped waits until the claim reports that the given refresh has failed, so that why prints the remedies.
@@ -62,8 +78,7 @@ func (c *Client) AwaitKeptStopped(ctx context.Context, e *steading.Environment, 
 // AwaitsRefresh reports whether an unfinished refresh keeps an environment stopped that should run. Such an environment cannot receive
 // files or be backed up, but it accepts the claim that corrects its hook.
 func AwaitsRefresh(e *steading.Environment) bool {
-	return e.Status.Phase == steading.EnvironmentFailed && e.Status.Power == steading.PowerStopped &&
-		e.Status.GetCondition(steading.ConditionDataKept).Reason == steading.ReasonRestoreUnfinished
+	return e.Status.Phase == steading.EnvironmentFailed && e.Status.Power == steading.PowerStopped && isPartlyRestored(e)
 }
 
 func awaitsData(e *steading.Environment) bool {
