@@ -120,11 +120,11 @@ func TestOnlyAChangedServiceIsGrouped(t *testing.T) {
 }
 
 func TestSixtyServicesMayShareAHundredVariables(t *testing.T) {
-	file := "name: shop\nservices:\n"
+	file := []byte("name: shop\nservices:\n")
 	for i := range 60 {
-		file += fmt.Sprintf("  s%d: {image: \"${APP_IMAGE}\", env_file: shared.env}\n", i)
+		file = fmt.Appendf(file, "  s%d: {image: \"${APP_IMAGE}\", env_file: shared.env}\n", i)
 	}
-	newCluster(t, map[string]string{"compose.yaml": file, "shared.env": envFile(100)}).wantExit("up", 0, "created")
+	newCluster(t, map[string]string{"compose.yaml": string(file), "shared.env": envFile(100)}).wantExit("up", 0, "created")
 }
 
 func TestAClaimForGitHasNoGroups(t *testing.T) {
