@@ -107,11 +107,11 @@ func TestADeletionReportsTheKeysThatRedisCouldNotSave(t *testing.T) {
 	w.e.verdict.uninstall = true
 	must(t, w.e.Delete(t.Context(), w.mg))
 	w.e.operations.wg.Wait()
-	var all string
+	var all []string
 	for len(w.events.Events) > 0 {
-		all += <-w.events.Events
+		all = append(all, <-w.events.Events)
 	}
-	if !strings.Contains(all, string(steading.ReasonKeysLost)) {
+	if !strings.Contains(strings.Join(all, "\n"), string(steading.ReasonKeysLost)) {
 		t.Errorf("the events are %q", all)
 	}
 }
