@@ -19,7 +19,10 @@ import (
 // This file decides whether the runtime and each service are frozen, stopped, or left running. The decision is based on their actual pods,
 // because an earlier version of the provider may have created those pods.
 
-const notAlone = " cannot be frozen, and the backup must be consistent across all volumes and databases"
+const (
+	notAlone    = " cannot be frozen, and the backup must be consistent across all volumes and databases"
+	betweenPods = "its pod is starting or stopping"
+)
 
 // isRuntimeOrService reports whether a workload is the runtime or a service. These workloads mount the home volume, and run on one node.
 func (w workload) isRuntimeOrService(tenant string) bool {
@@ -57,8 +60,9 @@ func (e *external) mayStop(w workload) bool {
 // scaled reports whether the hold sets a workload's replicas, instead of freezing the workload or leaving it running.
 func (e *external) scaled(w workload) bool {
 	switch {
-	case !e.mayStop(w):
-		return e.up(w)
+	case !e.mayStop(w): // The plan makes an exception for a workload that is between two pods.
+		f := e.freezeOf(w)
+		return e.up(w) || w.isRuntimeOrService(e.want.Identity.Tenant) && f != nil && f.Refused == betweenPods && !f.Spared
 	case e.want.Hold.Freeze == "", e.want.Hold.Closed:
 		return true
 	}
@@ -124,7 +128,7 @@ func (e *external) planFreezes(ctx context.Context, due workloads) error {
 }
 
 func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObservation {
-	f := v1alpha1.FreezeObservation{Service: w.service(), Refused: e.refusal(w, own), Spared: !e.mayStop(w)}
+	f := v1alpha1.FreezeObservation{Service: w.service(), Refused: e.refusal(w, own), Spared: !e.mayStop(w) && !e.stopsBetweenPods(w, own)}
 	if f.Refused == "" {
 		f.Pod = own[0].Name
 		if len(w.template.Spec.Containers) > 1 {
@@ -134,16 +138,28 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 	return f
 }
 
+// stopsBetweenPods reports whether a backup scales a workload to zero because none of its pods runs its command, except to terminate. That
+// discards no files. Otherwise, an old or a new pod could write to a database after the pod's volumes have been copied.
+func (e *external) stopsBetweenPods(w workload, own []corev1.Pod) bool {
+	isTask := slices.ContainsFunc(w.template.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == names.ServiceContainer })
+	if e.want.Hold.Closed || isTask || slices.Contains(e.want.Hold.Spare, w.service()) { // A task's pod is pending while its command runs.
+		return false
+	}
+	return !slices.ContainsFunc(own, func(p corev1.Pod) bool { // A failing pod stays, so that its Release can report the cause.
+		return p.DeletionTimestamp == nil && (p.Status.Phase != corev1.PodPending || broken(p))
+	})
+}
+
 // refusal returns the reason why a workload with these pods cannot be frozen, or "".
 func (e *external) refusal(w workload, own []corev1.Pod) string {
 	if len(own) != 1 || own[0].Status.Phase != corev1.PodRunning || own[0].DeletionTimestamp != nil {
-		return "its pod is starting or stopping"
+		return betweenPods
 	}
 	// Ignore injected containers. They write to none of the environment's volumes, and may be first in the list.
 	pod, injected := own[0].Spec, podsecurity.Injected(own[0].Spec, w.template.Spec)
 	pod.Containers = slices.DeleteFunc(slices.Clone(pod.Containers), func(c corev1.Container) bool { return slices.Contains(injected, c.Name) })
 	if len(pod.Containers) == 0 {
-		return "its pod is starting or stopping"
+		return betweenPods
 	}
 	main := pod.Containers[0]
 	down := slices.IndexFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Workload == w.ref() && s.Declaration.Down })

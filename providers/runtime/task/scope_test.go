@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -123,5 +125,43 @@ func TestADatabaseThatLosesItsVolumesAtZeroReplicasIsStoppedOnlyOnRequest(t *tes
 	down := contents{components: []component{{name: "db", declared: []datastores.Store{{Down: true}}}}}
 	if have := down.roleOf(w, nil); have != v1alpha1.RoleRestartable {
 		t.Errorf("with down, got %q", have)
+	}
+}
+
+func TestABackupStopsAServiceThatIsBetweenTwoPods(t *testing.T) {
+	running := corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodRunning}}
+	pending := corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodPending}}
+	terminating := running
+	terminating.DeletionTimestamp = new(metav1.Now())
+	for name, tc := range map[string]struct {
+		pods                    []corev1.Pod
+		isTask, restores, stops bool
+	}{
+		"no pod":             {stops: true},
+		"a replacement":      {pods: []corev1.Pod{terminating, pending}, stops: true},
+		"a running new pod":  {pods: []corev1.Pod{terminating, running}},
+		"a running task":     {pods: []corev1.Pod{pending}, isTask: true},
+		"an unrelated start": {pods: []corev1.Pod{pending}, restores: true},
+	} {
+		e, all := stackOf(t, "web")
+		w := all[0]
+		if tc.isTask {
+			w.template.Spec.InitContainers = w.template.Spec.Containers
+		}
+		e.want.Hold = &v1alpha1.Hold{Freeze: v1alpha1.FreezeAll, Scope: stopping(), Closed: tc.restores}
+		e.seen.ServiceFreezes = &[]v1alpha1.FreezeObservation{e.planFreeze(w, tc.pods)}
+		if e.scaled(w) != tc.stops {
+			t.Errorf("%s: want stopped: %t, with the plan %+v", name, tc.stops, e.seen.ServiceFreezes)
+		}
+	}
+}
+
+func TestAComponentKeepsRunningWhileTheRuntimeIsBetweenTwoPods(t *testing.T) {
+	e, _ := stackOf(t)
+	e.want.Hold = &v1alpha1.Hold{Freeze: v1alpha1.FreezeAll, Scope: stopping()}
+	e.seen.Freeze = &v1alpha1.FreezeObservation{Refused: betweenPods}
+	d := parse[*appsv1.Deployment](t, `{metadata: {name: db, labels: {steading.dev/component: db}}}`)
+	if e.scaled(workload{Object: d, kind: "Deployment", replicas: 1}) {
+		t.Error("the component is scaled to zero")
 	}
 }
