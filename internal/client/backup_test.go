@@ -175,7 +175,7 @@ func backupsWithEachEnd(now time.Time) map[string]Backup {
 }
 
 func TestEachBackupShowsItsEnd(t *testing.T) {
-	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
+	now := time.Now() // Summary compares the expiry with the real clock.
 	all := backupsWithEachEnd(now)
 	for name, want := range map[string]string{
 		"Requested":        "does not expire",
