@@ -46,9 +46,10 @@ func passToEdge(conn net.Conn) {
 	_, _ = io.Copy(conn, edge)
 }
 
-// fromProvider reports whether the other end of a connection belongs to provider-runtime's process.
+// fromProvider reports whether the other end of a connection belongs to provider-runtime's process. It compares both ports, because Linux
+// gives the same local port to connections with different destinations.
 func fromProvider(conn net.Conn) bool {
-	port := uint64(netip.MustParseAddrPort(conn.RemoteAddr().String()).Port())
+	client, server := portOf(conn.RemoteAddr()), portOf(conn.LocalAddr())
 	proc, _ := procfs.NewDefaultFS()
 	provider, err := proc.Proc(suite.Plane.Supervisor.Pid(platform.Provider))
 	if err != nil {
@@ -58,10 +59,12 @@ func fromProvider(conn net.Conn) bool {
 		files, _ := provider.FileDescriptorTargets()
 		sockets, _ := proc.NetTCP() //nolint:staticcheck // Netlink would be faster, which does not matter here.
 		for _, s := range sockets {
-			if s.LocalPort == port && slices.Contains(files, fmt.Sprintf("socket:[%d]", s.Inode)) {
+			if s.LocalPort == client && s.RemPort == server && slices.Contains(files, fmt.Sprintf("socket:[%d]", s.Inode)) {
 				return true
 			}
 		}
 	}
 	return false
 }
+
+func portOf(a net.Addr) uint64 { return uint64(netip.MustParseAddrPort(a.String()).Port()) }
