@@ -52,10 +52,11 @@ func (r *runner) run(ctx context.Context, suites []suite) (counts, error) {
 	if ctx.Err() != nil {
 		return counts{}, errors.New("interrupted")
 	}
+	var causes string
 	if !r.flags.json {
-		r.printf("\n%s", recaps(r.outcomes))
+		causes = recaps(r.outcomes)
 	}
-	r.printf("%s", summary(r.outcomes, time.Since(began)))
+	r.printf("\n%s", summary(r.outcomes, time.Since(began), causes))
 	return total(r.outcomes...), nil
 }
 

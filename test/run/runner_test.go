@@ -44,7 +44,7 @@ func TestARunGoesOnAfterFailuresAndEndsWithTheirCauses(t *testing.T) {
 		{name: "bad", target: "bad", part: "mutants"},
 	}
 	out := wantRun(t, "", suites, "2 passed, 5 failed, 1 skipped", "Skipped: needs root\n    absent\n", "step 0", "!all is well", "!chatter", "FAIL  part mutants", "ok    part workflows", " cores of ")
-	_, recap, _ := strings.Cut(out, "\nWhy ")
+	_, recap, _ := strings.Cut(out, " cores of ")
 	for _, cause := range []string{"undefined: nothing", "no platform", "--- FAIL: TestParent/child", "the cause", "a mutant lives"} {
 		if !strings.Contains(recap, cause) || strings.Contains(recap, "step 0") {
 			t.Errorf("want %q, and only last lines, in the recap:\n%s", cause, recap)
@@ -88,7 +88,7 @@ func TestTheSlowestTestsAreThoseThatRan(t *testing.T) {
 		{Test: "TestStories/a.B/step", Elapsed: 70}, {Test: "TestStories/a.B", Elapsed: 71}, {Test: "TestStories", Elapsed: 72},
 	}}
 	cached := &result{cached: true, verdicts: []event{{Test: "TestCached", Elapsed: 99}}}
-	got := summary([]outcome{{results: []*result{ran, cached}}}, 0)
+	got := summary([]outcome{{results: []*result{ran, cached}}}, 0, "")
 	if want := "Slowest tests:\n    1m11s   TestStories/a.B\n     2.0s   TestSlow\nSuites"; !strings.HasPrefix(got, want) {
 		t.Errorf("got:\n%s\nwant it to begin with:\n%s", got, want)
 	}

@@ -14,8 +14,9 @@ import (
 // slowestTests is the maximum number of tests that the summary lists. It lists none that took less than a second.
 const slowestTests = 20
 
-// summary reports where the time was spent, what was skipped and what failed. Its last line has the counts, which scripts read.
-func summary(outcomes []outcome, took time.Duration) string {
+// summary reports where the time was spent, what was skipped and what failed. The causes of failures come last, so that the end of a
+// truncated log has them. The last line has the counts, which scripts read.
+func summary(outcomes []outcome, took time.Duration, causes string) string {
 	var b strings.Builder
 	if slow := slowest(outcomes); len(slow) > 0 {
 		b.WriteString("Slowest tests:\n")
@@ -42,6 +43,7 @@ func summary(outcomes []outcome, took time.Duration) string {
 		}
 	}
 	fmt.Fprintf(&b, "%s in all, on %d cores of %s\n", rounded(took), runtime.GOMAXPROCS(0), processor())
+	b.WriteString(causes)
 	if len(failed) > 0 {
 		fmt.Fprintf(&b, "failed: %s\n", strings.Join(failed, ", "))
 	}
