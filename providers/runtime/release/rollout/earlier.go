@@ -23,14 +23,17 @@ func (w Workloads) ignores(service string) bool {
 		return !w.blocksChange(service)
 	}
 	needs := strings.Fields(d.Annotations[names.AnnotationNeeds])
-	return slices.ContainsFunc(w.deployments, func(other appsv1.Deployment) bool {
-		return slices.Contains(needs, other.Name) && w.exhausted(&other) && w.keepsPod(&other)
-	})
+	for i := range w.deployments {
+		if other := &w.deployments[i]; slices.Contains(needs, other.Name) && w.exhausted(other) && w.keepsPod(other) {
+			return true
+		}
+	}
+	return false
 }
 
 // keepsPod reports whether a Deployment's pod is older than the change, and is not about to be replaced.
 func (w Workloads) keepsPod(d *appsv1.Deployment) bool {
-	pods := podsOf(w.upcoming(), d.Labels[names.LabelService])
+	pods := w.upcomingOf(d.Labels[names.LabelService])
 	isNew := func(pod corev1.Pod) bool { return !pod.CreationTimestamp.Time.Before(w.ChangeBegan) }
 	return isCurrent(d) && len(pods) > 0 && !slices.ContainsFunc(pods, isNew)
 }

@@ -94,10 +94,9 @@ func (w Workloads) ObsoletePods() (obsolete []corev1.Pod) {
 
 // StallingPod returns an obsolete pod whose Deployment should have a new pod and has none, or nil.
 func (w Workloads) StallingPod() *corev1.Pod {
-	upcoming := w.upcoming()
 	for _, pod := range w.ObsoletePods() {
 		service := pod.Labels[names.LabelService]
-		if d := w.deploymentOf(service); d != nil && wantsPod(d) && len(podsOf(upcoming, service)) == 0 {
+		if d := w.deploymentOf(service); d != nil && wantsPod(d) && len(w.upcomingOf(service)) == 0 {
 			return &pod
 		}
 	}

@@ -31,7 +31,7 @@ func isCurrent(d *appsv1.Deployment) bool {
 // its container restarts.
 func (w Workloads) finished(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
-	return isCurrent(d) && name != "" && anyIs(podsOf(w.upcoming(), name), podstate.Completed)
+	return isCurrent(d) && name != "" && anyIs(w.upcomingOf(name), podstate.Completed)
 }
 
 // exhausted reports whether the command of a Deployment's newest pod has failed and is not retried. The Deployment's status does not show
@@ -39,7 +39,7 @@ func (w Workloads) finished(d *appsv1.Deployment) bool {
 func (w Workloads) exhausted(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
 	return name != "" && wantsPod(d) &&
-		slices.ContainsFunc(podsOf(w.upcoming(), name), func(pod corev1.Pod) bool { return podstate.Judge(&pod).Exhausted() })
+		slices.ContainsFunc(w.upcomingOf(name), func(pod corev1.Pod) bool { return podstate.Judge(&pod).Exhausted() })
 }
 
 // heldPods detects pods whose own command is delayed while a user runs a command with kubectl steading run. This check comes before all

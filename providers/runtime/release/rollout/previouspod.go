@@ -28,9 +28,8 @@ func PreviousPodMessage(service string) string {
 // previousPods detects a container that cannot start until its previous pod has exited.
 func (w Workloads) previousPods(_ string, now time.Time) (Progress, bool) {
 	var waiting []string
-	upcoming := w.upcoming()
 	for _, d := range w.deployments {
-		if service := d.Labels[names.LabelService]; w.awaitsPreviousPod(service, podsOf(upcoming, service), now) {
+		if service := d.Labels[names.LabelService]; w.awaitsPreviousPod(service, w.upcomingOf(service), now) {
 			waiting = append(waiting, service)
 		}
 	}
@@ -75,9 +74,10 @@ func anyDeleted(pods []corev1.Pod, now time.Time) bool {
 
 // exceedsQuota reports whether the quota rejects the new pod of a service or of the runtime.
 func (w Workloads) exceedsQuota(service string) bool {
-	for _, rs := range w.current() {
+	for i := range w.replicaSets {
+		rs := &w.replicaSets[i]
 		for _, c := range rs.Status.Conditions {
-			if rs.Labels[names.LabelService] == service && rejectedPod(c.Message).Reason == steading.ReasonQuotaExceeded {
+			if rs.Labels[names.LabelService] == service && w.isNewest(rs) && rejectedPod(c.Message).Reason == steading.ReasonQuotaExceeded {
 				return true
 			}
 		}

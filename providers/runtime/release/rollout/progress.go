@@ -202,7 +202,7 @@ func rejectedPod(message string) Progress {
 }
 
 func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
-	for _, pod := range podsOf(w.upcoming(), "") {
+	for _, pod := range w.upcomingOf("") {
 		if v := podstate.Judge(&pod); v.Failing() {
 			message := strings.TrimSuffix(v.Message()+": "+OutOfMemory(pod, v.Container), ": ") + w.volumeAdvice(w.runtime, v)
 			return Progress{Failing: true, Reason: reasonOf(v), Message: message}, true

@@ -24,14 +24,14 @@ func ServiceOf(c steading.Container) string {
 
 // StartOf returns a container's quick-start state. The workloads must have been read uncached.
 func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) skipinit.State {
-	return skipinit.Observe(w.deploymentOf(ServiceOf(c)), podsOf(w.upcoming(), ServiceOf(c)), claims)
+	return skipinit.Observe(w.deploymentOf(ServiceOf(c)), w.upcomingOf(ServiceOf(c)), claims)
 }
 
 // fullStarts lists the containers that cannot use a quick start, sorted by name.
 func (w Workloads) fullStarts() (all []steading.FullStart) {
 	for _, d := range w.deployments {
 		service := d.Labels[names.LabelService]
-		if why := skipinit.FullStartReason(&d, podsOf(w.upcoming(), service)); why != "" {
+		if why := skipinit.FullStartReason(&d, w.upcomingOf(service)); why != "" {
 			all = append(all, steading.FullStart{Container: cmp.Or(service, names.RuntimeContainer), Message: why})
 		}
 	}
@@ -53,7 +53,7 @@ func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) 
 	}
 	for _, d := range c.DependsOn {
 		other := steading.Container{Service: steading.Service{Name: d.Service}}
-		since := readySince(podsOf(w.upcoming(), ServiceOf(other)))
+		since := readySince(w.upcomingOf(ServiceOf(other)))
 		if since.IsZero() {
 			return started, false
 		}

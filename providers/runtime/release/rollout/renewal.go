@@ -22,12 +22,12 @@ func (w Workloads) RenewalOf(service string) string {
 	if d == nil {
 		return ""
 	}
-	renewal, since := d.Annotations[names.AnnotationRenewal], commandBegan(podsOf(w.upcoming(), service))
+	renewal, since := d.Annotations[names.AnnotationRenewal], commandBegan(w.upcomingOf(service))
 	if since.IsZero() {
 		return renewal
 	}
 	for leader := range strings.FieldsSeq(d.Annotations[names.AnnotationLeaders]) {
-		for _, pod := range podsOf(w.upcoming(), ServiceOf(steading.Container{Service: steading.Service{Name: leader}})) {
+		for _, pod := range w.upcomingOf(ServiceOf(steading.Container{Service: steading.Service{Name: leader}})) {
 			// The times are comparable, because both come from the same node's clock.
 			if started := pod.Status.StartTime; started != nil && started.After(since) {
 				renewal, since = string(pod.UID), started.Time

@@ -29,7 +29,7 @@ func (w Workloads) FactsOf(service string) imageconfig.Facts {
 // it returns those of the runtime.
 func (w Workloads) missingVolumes(service string) []string {
 	var all []string
-	for _, pod := range podsOf(w.upcoming(), service) {
+	for _, pod := range w.upcomingOf(service) {
 		report, _ := imageconfig.ReportOf(&pod)
 		all = append(all, report.Missing...)
 	}

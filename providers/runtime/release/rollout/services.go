@@ -39,9 +39,9 @@ func (w Workloads) Services(now time.Time) (all []steading.ServiceStatus) {
 }
 
 func (w Workloads) serviceStates(now time.Time) []serviceState {
-	all, upcoming := make([]serviceState, len(w.services)), w.upcoming()
+	all := make([]serviceState, len(w.services))
 	for i, s := range w.services {
-		all[i] = w.serviceStateOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
+		all[i] = w.serviceStateOf(s, w.deploymentOf(s.Name), w.upcomingOf(s.Name), now)
 	}
 	// A pod's status shows only that the pod is being prepared. Derive what it is waiting for from the states of the services that it
 	// depends on.
@@ -68,15 +68,22 @@ func (w Workloads) serviceStates(now time.Time) []serviceState {
 
 // deploymentOf returns the Deployment of a service, or of the runtime if service is "". It may return nil.
 func (w Workloads) deploymentOf(service string) *appsv1.Deployment {
-	if i := slices.IndexFunc(w.deployments, func(d appsv1.Deployment) bool { return d.Labels[names.LabelService] == service }); i >= 0 {
-		return &w.deployments[i]
+	for i := range w.deployments {
+		if d := &w.deployments[i]; d.Labels[names.LabelService] == service {
+			return d
+		}
 	}
 	return nil
 }
 
 // podsOf returns the pods of a service. If service is "", it returns the pods that belong to no service.
-func podsOf(all []corev1.Pod, service string) []corev1.Pod {
-	return slices.DeleteFunc(slices.Clone(all), func(p corev1.Pod) bool { return p.Labels[names.LabelService] != service })
+func podsOf(all []corev1.Pod, service string) (own []corev1.Pod) {
+	for i := range all {
+		if all[i].Labels[names.LabelService] == service {
+			own = append(own, all[i])
+		}
+	}
+	return own
 }
 
 func (w Workloads) serviceStateOf(s steading.Service, d *appsv1.Deployment, own []corev1.Pod, now time.Time) serviceState {

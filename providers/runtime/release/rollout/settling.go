@@ -25,9 +25,9 @@ type Settling struct {
 // settling returns the value of [Progress.Settling] for an unfinished rollout.
 func (w Workloads) settling(now time.Time) (*Settling, error) {
 	var delayed []corev1.Pod
-	others, upcoming := w, w.upcoming()
+	others := w
 	others.deployments = slices.DeleteFunc(slices.Clone(w.deployments), func(d appsv1.Deployment) bool {
-		own := podsOf(upcoming, d.Labels[names.LabelService])
+		own := w.upcomingOf(d.Labels[names.LabelService])
 		if !awaitsOnlyDelay(&d, own) {
 			return false
 		}

@@ -19,14 +19,13 @@ const earlyCrash = 30 * time.Second
 // A Deployment's status cannot decide this. It lags behind the pod on a busy cluster, and it counts a container in a crash loop as
 // available whenever one run lasts for minReadySeconds.
 func (w Workloads) unsteady(now time.Time) (string, time.Duration) {
-	upcoming := w.upcoming()
 	for i := range w.deployments {
 		d := &w.deployments[i]
 		service := d.Labels[names.LabelService]
 		if d.Spec.MinReadySeconds == 0 || !wantsPod(d) || w.ignores(service) || w.finished(d) || w.needsStopped(d) {
 			continue
 		}
-		for _, pod := range podsOf(upcoming, service) {
+		for _, pod := range w.upcomingOf(service) {
 			if left := untilSteady(d, &pod, now); left > 0 {
 				return rollingOut(d), left
 			}

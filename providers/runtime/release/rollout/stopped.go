@@ -35,11 +35,12 @@ func (w Workloads) draining(now time.Time) *corev1.Pod {
 
 // scaledDown reports whether a pod's Deployment has no replicas, or the pod was detached from it.
 func (w Workloads) scaledDown(pod *corev1.Pod) bool {
-	i := slices.IndexFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(pod, &rs) })
-	if i < 0 {
+	rs := controllerOf(pod, w.replicaSets)
+	if rs == nil {
 		return metav1.GetControllerOf(pod) == nil && pod.DeletionTimestamp != nil
 	}
-	return slices.ContainsFunc(w.deployments, func(d appsv1.Deployment) bool { return metav1.IsControlledBy(&w.replicaSets[i], &d) && !wantsPod(&d) })
+	d := controllerOf(rs, w.deployments)
+	return d != nil && !wantsPod(d)
 }
 
 // needsStopped reports whether a Deployment depends on a stopped service. Such a Deployment may wait or fail indefinitely, which is the

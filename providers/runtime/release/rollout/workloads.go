@@ -3,7 +3,6 @@ package rollout
 import (
 	"context"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -83,14 +82,14 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	if err := List(ctx, r, p, &replicaSets, &pods); err != nil {
 		return Workloads{}, err
 	}
-	for _, rs := range replicaSets.Items {
-		if slices.ContainsFunc(w.deployments, func(d appsv1.Deployment) bool { return metav1.IsControlledBy(&rs, &d) }) {
-			w.replicaSets = append(w.replicaSets, rs)
+	for i := range replicaSets.Items {
+		if rs := &replicaSets.Items[i]; controllerOf(rs, w.deployments) != nil {
+			w.replicaSets = append(w.replicaSets, *rs)
 		}
 	}
-	for _, pod := range pods.Items {
-		if w.owns(&pod) || detached(&pod, p) {
-			w.pods = append(w.pods, pod)
+	for i := range pods.Items {
+		if pod := &pods.Items[i]; w.owns(pod) || detached(pod, p) {
+			w.pods = append(w.pods, *pod)
 		}
 	}
 	slices.SortFunc(w.pods, func(a, b corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
@@ -108,64 +107,10 @@ func List(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, li
 }
 
 func (w Workloads) owns(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(pod, &rs) }) ||
-		slices.ContainsFunc(w.statefulSets, func(s appsv1.StatefulSet) bool { return metav1.IsControlledBy(pod, &s) })
+	return controllerOf(pod, w.replicaSets) != nil || controllerOf(pod, w.statefulSets) != nil
 }
 
 // detached reports whether a pod was taken from its ReplicaSet to be stopped with a timeout.
 func detached(pod *corev1.Pod, p v1alpha1.ReleaseParameters) bool {
 	return p.StopTimeout != nil && metav1.GetControllerOf(pod) == nil && pod.Labels["app.kubernetes.io/instance"] == p.ReleaseName
-}
-
-// current returns each Deployment's newest ReplicaSet. Older ReplicaSets are omitted, because their conditions are stale.
-func (w Workloads) current() []appsv1.ReplicaSet {
-	var out []appsv1.ReplicaSet
-	for i := range w.deployments {
-		var newest *appsv1.ReplicaSet
-		for j := range w.replicaSets {
-			rs := &w.replicaSets[j]
-			if metav1.IsControlledBy(rs, &w.deployments[i]) && (newest == nil || revision(rs) > revision(newest)) {
-				newest = rs
-			}
-		}
-		if newest != nil {
-			out = append(out, *newest)
-		}
-	}
-	return out
-}
-
-func revision(rs *appsv1.ReplicaSet) int64 {
-	n, err := strconv.ParseInt(rs.Annotations["deployment.kubernetes.io/revision"], 10, 64)
-	if err != nil {
-		return 0
-	}
-	return n
-}
-
-// upcoming returns the pods that are not terminating, evicted or part of an old ReplicaSet.
-func (w Workloads) upcoming() []corev1.Pod {
-	current := w.current()
-	var out []corev1.Pod
-	for _, pod := range w.pods {
-		if pod.DeletionTimestamp != nil || !alive(pod) {
-			continue
-		}
-		old := slices.ContainsFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(&pod, &rs) }) &&
-			!slices.ContainsFunc(current, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(&pod, &rs) })
-		if !old {
-			out = append(out, pod)
-		}
-	}
-	return out
-}
-
-// serving returns a running pod of the current rollout that does not belong to a service, or nil.
-func (w Workloads) serving() *corev1.Pod {
-	for _, pod := range podsOf(w.upcoming(), "") {
-		if pod.Status.Phase == corev1.PodRunning {
-			return &pod
-		}
-	}
-	return nil
 }
