@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -20,7 +21,7 @@ import (
 // KeepAgent copies the agent to the home volume, so that a later pod needs no init container to provide it. It returns the copy's
 // directory, relative to the volume. It fails if the volume is mounted noexec or is nearly full.
 func KeepAgent(volume, program string) (folder string, _ error) {
-	content, err := os.ReadFile(program) //nolint:gosec // The agent's own file.
+	size, checksum, err := identify(program)
 	if err != nil {
 		return "", err
 	}
@@ -31,23 +32,39 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 	if disk.Flags&unix.ST_NOEXEC != 0 {
 		return "", errors.New("the home volume is mounted noexec")
 	}
-	// The checksum only distinguishes versions. It need not be cryptographic, because only this container can write there.
-	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", len(content), crc32.ChecksumIEEE(content)))
+	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", size, checksum))
 	file := filepath.Join(volume, folder, "agent")
-	if isComplete(file, content) {
+	if isComplete(file, size) {
 		return folder, nil
 	}
 	const spare = 4
-	if free := int64(disk.Bavail) * disk.Bsize; free < spare*int64(len(content)) { //nolint:gosec // No volume has 2^63 blocks.
+	if free := int64(disk.Bavail) * disk.Bsize; free < spare*size { //nolint:gosec // No volume has 2^63 blocks.
 		return "", errors.New("the home's volume is nearly full")
 	}
 	removeOldAgents(filepath.Join(volume, AgentFolder))
+	content, err := os.ReadFile(program) //nolint:gosec // The agent's own file.
+	if err != nil {
+		return "", err
+	}
 	return folder, writeProgram(file, content)
 }
 
-func isComplete(file string, content []byte) bool {
+// identify returns a program's size and checksum. The checksum only distinguishes versions. It need not be cryptographic, because only
+// the container that prepares the volumes can write the copy.
+func identify(program string) (size int64, checksum uint32, _ error) {
+	f, err := os.Open(program) //nolint:gosec // The agent's own file.
+	if err != nil {
+		return 0, 0, err
+	}
+	defer f.Close() //nolint:errcheck // The file is only read.
+	hash := crc32.NewIEEE()
+	size, err = io.Copy(hash, f)
+	return size, hash.Sum32(), err
+}
+
+func isComplete(file string, size int64) bool {
 	info, err := os.Lstat(file) //nolint:gosec // Our own file.
-	return err == nil && info.Mode().IsRegular() && info.Size() == int64(len(content))
+	return err == nil && info.Mode().IsRegular() && info.Size() == size
 }
 
 // writeProgram writes the file unless another pod does. All pods of a new environment call it at the same time, and each copy would have to
@@ -67,7 +84,7 @@ func writeProgram(file string, content []byte) error {
 	defer dir.Close() //nolint:errcheck // Nothing is written through this handle. Closing it releases the lock.
 	// Ignore the error: some network file systems do not support locks, and the write is atomic.
 	_ = syscall.Flock(int(dir.Fd()), syscall.LOCK_EX)
-	if isComplete(file, content) {
+	if isComplete(file, int64(len(content))) {
 		return nil
 	}
 	return atomicwriter.WriteFile(file, content, 0o755)

@@ -50,13 +50,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strconv"
 	"syscall"
-
-	// Certificate authorities, where the image has none.
-	_ "golang.org/x/crypto/x509roots/fallback"
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
@@ -119,6 +117,7 @@ func run(ctx context.Context, args []string) error {
 	case len(args) == 3 && args[0] == "install":
 		return installAndPrepare(ctx, self, args[1], args[2])
 	case len(args) == 4 && args[0] == "clone":
+		setFallbackRoots()
 		return clone.Ensure(ctx, self, args[1], args[2], args[3])
 	case len(args) == 2 && args[0] == "credential":
 		return clone.Credential(args[1], os.Stdin, os.Stdout)
@@ -212,11 +211,18 @@ func run(ctx context.Context, args []string) error {
 }
 
 func install(from, to string) error {
-	program, err := os.ReadFile(from) //nolint:gosec // The agent's own file.
+	program, err := os.Open(from) //nolint:gosec // The agent's own file.
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(to, program, 0o755) //nolint:gosec // The image may run as any user, so all users must be able to run the agent.
+	defer program.Close() //nolint:errcheck // The file is only read.
+
+	installed, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o755) //nolint:gosec // The image may run as any user.
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(installed, program)
+	return errors.Join(err, installed.Close())
 }
 
 func sample(inside activity.InternalTraffic) error {
