@@ -1,6 +1,7 @@
 package skipinit
 
 import (
+	"cmp"
 	"encoding/json"
 	"path"
 	"slices"
@@ -36,8 +37,9 @@ type Settings struct {
 	HomeVolume string
 	// Command replaces the container's command and arguments.
 	Command []string
-	// StartupProbe signals the end of the wait for other services. It is used if the container has no startup probe.
-	StartupProbe *corev1.Probe
+	// StartupProbe or ReadinessProbe signals the end of the wait for other services. Neither is used if the container has a startup probe,
+	// and the container's own readiness probe takes precedence.
+	StartupProbe, ReadinessProbe *corev1.Probe
 }
 
 // Apply configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
@@ -69,6 +71,7 @@ func Apply(d *appsv1.Deployment, s Settings) {
 	main.Command, main.Args = s.Command, nil
 	if main.StartupProbe == nil {
 		main.StartupProbe = s.StartupProbe
+		main.ReadinessProbe = cmp.Or(main.ReadinessProbe, s.ReadinessProbe)
 	}
 }
 

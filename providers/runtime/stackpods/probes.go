@@ -20,8 +20,7 @@ func (p *pod) addProbes(c *corev1.Container) {
 	case !p.customImage():
 		p.addHealthChecks(c)
 	case check != nil:
-		timeout := probe.AnswerTimeout(time.Duration(check.TimeoutSeconds) * time.Second)
-		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(timeout.Seconds()), PeriodSeconds: 1}
+		c.ReadinessProbe = readinessProbe(check.TimeoutSeconds, p.probeArguments(*check)...)
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = commandStartedProbe()
 	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():
@@ -31,6 +30,15 @@ func (p *pod) addProbes(c *corev1.Container) {
 		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
 }
+
+func readinessProbe(checkSeconds int32, args ...string) *corev1.Probe {
+	timeout := probe.AnswerTimeout(time.Duration(checkSeconds) * time.Second)
+	return &corev1.Probe{ProbeHandler: byAgent(probe.Command, args...), TimeoutSeconds: int32(timeout.Seconds()), PeriodSeconds: 1}
+}
+
+// endOfWaitProbe returns a readiness probe that passes once a container has stopped waiting for its dependencies. The kubelet runs a
+// readiness probe as soon as it sees the container, and a startup probe only a second later.
+func endOfWaitProbe() *corev1.Probe { return readinessProbe(0, "--") }
 
 // minReadySeconds returns how long the pod must be ready before its Deployment is available. A runtime that only idles needs no delay,
 // because it runs nothing that could crash.

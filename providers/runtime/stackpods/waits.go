@@ -52,6 +52,6 @@ func (p *pod) addStart(c *corev1.Container, start service.Start) {
 	c.Command = slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), p.commandLine(p.facts))
 	c.Args = nil
 	if len(start.Wait) > 0 && c.ReadinessProbe == nil && c.StartupProbe == nil {
-		c.StartupProbe = commandStartedProbe()
+		c.ReadinessProbe = endOfWaitProbe()
 	}
 }

@@ -170,8 +170,12 @@ func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	short := skipinit.Settings{
 		Record: r, HomeVolume: homeVolume, Command: slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), line),
 	}
-	if len(start.Wait) > 0 && p.Ready == nil && !p.Once {
+	switch {
+	case len(start.Wait) == 0, p.Ready != nil, p.Once:
+	case p.env.WaitInInit:
 		short.StartupProbe = commandStartedProbe()
+	default:
+		short.ReadinessProbe = endOfWaitProbe()
 	}
 	skipinit.Apply(d, short)
 }
