@@ -97,8 +97,7 @@ type TaskParameters struct {
 	// +listType=atomic
 	// +optional
 	Retained []RetainedVolume `json:"retained,omitempty"`
-	// Prepared is true once the steps that precede any pause have succeeded. Only the export or restore that holds the Task reads this
-	// field.
+	// Prepared is true once the steps that precede any pause have succeeded. Those steps copy no data.
 	// +optional
 	Prepared bool `json:"prepared,omitempty"`
 	// RestoreSecrets restores the Secrets that Helm charts generated. They are read from a Secret in steading-system that is named after

@@ -528,9 +528,8 @@ spec:
                     - stores
                     type: object
                   prepared:
-                    description: |-
-                      Prepared is true once the steps that precede any pause have succeeded. Only the export or restore that holds the Task reads this
-                      field.
+                    description: Prepared is true once the steps that precede any
+                      pause have succeeded. Those steps copy no data.
                     type: boolean
                   purpose:
                     description: Purpose is the kind and name of the export or restore

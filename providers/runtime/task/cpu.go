@@ -66,6 +66,8 @@ func (e *external) mayBorrow(all workloads) bool {
 		return false
 	case !e.isBackup(): // Without a hold, a restore neither blocks deployments nor yields to them.
 		return e.want.Hold != nil
+	case !e.want.Prepared: // The step copies nothing, and its pod would still hold the CPU when the first copy starts.
+		return false
 	default: // A backup of a running environment starts or resumes workloads while its steps are running.
 		return e.seen.Inventory.Power == steading.PowerStopped || !slices.ContainsFunc(all, func(w workload) bool { return w.replicas == 0 })
 	}

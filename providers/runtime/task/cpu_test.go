@@ -40,6 +40,7 @@ func sizedWorld(t *testing.T, cpu, purpose string) *world {
 	w.must(w.api.Create(t.Context(), files))
 	w.suspendVacuum(true)
 	w.list(purpose)
+	w.ask(func(p *v1alpha1.TaskParameters) { p.Prepared = purpose == aBackup })
 	return w
 }
 
@@ -73,6 +74,9 @@ func TestAStepBorrowsOnlyUnusedCPU(t *testing.T) {
 		"a backup of a stopped environment": {size: "1", purpose: aBackup, hold: hold(), want: "2", prepare: func(w *world) {
 			w.seen().Inventory.Power = steading.PowerStopped
 			w.must(w.api.Status().Update(w.Context(), w.task))
+		}},
+		"the step only prepares the backup": {size: "4", purpose: aBackup, want: "1", prepare: func(w *world) {
+			w.ask(func(p *v1alpha1.TaskParameters) { p.Prepared = false })
 		}},
 		"a CronJob may start": {size: "4", purpose: aBackup, want: "1", prepare: func(w *world) { w.suspendVacuum(false) }},
 		"a pod is missing": {size: "4", purpose: aBackup, want: "1", prepare: func(w *world) {
