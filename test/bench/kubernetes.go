@@ -24,13 +24,13 @@ import (
 
 const (
 	// maxKubernetesRounds limits --rounds, because a round takes minutes, and more changes would open a circuit breaker.
-	maxKubernetesRounds = 5
+	maxKubernetesRounds = 3
 	settlePoll          = 250 * time.Millisecond
 	settleTimeout       = 2 * time.Minute
 )
 
 type kubernetesOptions struct {
-	KubernetesParts []string `enum:"change,unchecked,first,variables,agent,cp,clone,chain,flat" default:"change,unchecked,first,variables,agent,cp,clone,chain,flat" help:"Parts of the comparison with plain Kubernetes to measure, in at most five --rounds. The part first includes delete."`
+	KubernetesParts []string `enum:"change,unchecked,first,variables,agent,cp,clone,chain,flat" default:"change,unchecked,first,variables,agent,cp,clone,chain,flat" help:"Parts of the comparison with plain Kubernetes to measure, in at most three --rounds. The part first includes delete."`
 }
 
 // A kubernetesRun compares Steading with plain Kubernetes on the same real node.
