@@ -63,7 +63,7 @@ func identify(program string) (size int64, checksum uint32, _ error) {
 }
 
 func isComplete(file string, size int64) bool {
-	info, err := os.Lstat(file) //nolint:gosec // Our own file.
+	info, err := os.Lstat(file)
 	return err == nil && info.Mode().IsRegular() && info.Size() == size
 }
 
@@ -77,7 +77,7 @@ func writeProgram(file string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	dir, err := os.Open(filepath.Dir(file)) //nolint:gosec // Our own directory.
+	dir, err := os.Open(filepath.Dir(file))
 	if err != nil {
 		return err
 	}
