@@ -57,8 +57,8 @@ type Input struct {
 	NoRevisionKey bool
 	// PassHomeSize passes the home's size to the agent, as charts before 0.11.0 require. A change of the size then restarts the runtime.
 	PassHomeSize bool
-	// WaitInInit makes every full start wait for dependencies in an init container, and a startup probe signal the end of a quick start's
-	// wait, as with charts before 0.11.0.
+	// WaitInInit selects how charts before 0.11.0 wait for dependencies. A full start waits in an init container, and a quick start has a
+	// startup probe.
 	WaitInInit bool
 	// PrepareInImage gives every service an init container in its own image, as with charts before 0.11.0.
 	PrepareInImage bool

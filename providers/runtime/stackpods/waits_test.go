@@ -69,17 +69,23 @@ func TestAFullStartWaitsInExactlyOneContainer(t *testing.T) {
 
 // The kubelet first runs a startup probe a second after it has seen the container.
 func TestAWaitWithoutACheckEndsWithoutAStartupProbe(t *testing.T) {
-	c := newCluster(t)
-	c.in.Workspace.Runtime.Links = steading.Links{}
-	c.in.Facts["web"] = c.in.Facts["migrate"]
-	web := &c.in.Workspace.Stack.Services[1]
-	*web = steading.Service{Name: "web", Image: "app:1", Links: web.Links}
-	for _, start := range []string{"full", "quick"} {
-		quick := strings.Contains(c.deploy(false), "web")
-		main := c.deployments["web"].Spec.Template.Spec.Containers[0]
-		if quick != (start == "quick") || main.StartupProbe != nil || main.ReadinessProbe == nil {
-			t.Errorf("%s start: got quick %t, the startup probe %v and the readiness probe %v", start, quick, main.StartupProbe, main.ReadinessProbe)
+	// A command that may finish waits in an init container, except in a quick start.
+	for _, mayFinish := range []bool{false, true} {
+		c := newCluster(t)
+		c.in.Workspace.Runtime.Links = steading.Links{}
+		c.in.Facts["web"] = c.in.Facts["migrate"]
+		web := &c.in.Workspace.Stack.Services[1]
+		*web = steading.Service{Name: "web", Image: "app:1", Links: web.Links}
+		if mayFinish {
+			web.Restart = steading.RestartOnFailure
 		}
-		c.deploy(true)
+		for _, wantQuick := range []bool{false, true} {
+			quick := strings.Contains(c.deploy(false), "web")
+			main := c.deployments["web"].Spec.Template.Spec.Containers[0]
+			if quick != wantQuick || main.StartupProbe != nil || (main.ReadinessProbe != nil) != (quick || !mayFinish) {
+				t.Errorf("may finish %t, quick %t: got the startup probe %v and the readiness probe %v", mayFinish, quick, main.StartupProbe, main.ReadinessProbe)
+			}
+			c.deploy(true)
+		}
 	}
 }
