@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/providers/backup/compression"
+	"github.com/steading-dev/steading/providers/backup/readahead"
 )
 
 // Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, applies deltas,
@@ -69,7 +70,9 @@ func (b *Bundle) attribute(layer Artifact, err error) error {
 // verifyContent verifies one file, and copies its decompressed data to w.
 func (b *Bundle) verifyContent(ctx context.Context, a Artifact, w io.Writer) error {
 	return b.stream(ctx, a, func(plain io.Reader) error {
-		if err := checkContent(a, plain, w); err != nil {
+		ahead := readahead.New(plain)
+		defer ahead.Stop(func() {}) // Do not interrupt the download, because stream reads the rest.
+		if err := checkContent(a, ahead, w); err != nil {
 			return refuse(BundleInvalid, "%v", err)
 		}
 		return nil

@@ -15,9 +15,9 @@ import (
 // askTimeout is the timeout of an [Ask] order. It is short, because the database server that the order queries was ready a moment ago.
 const askTimeout = 30 * time.Second
 
-// reach tests access to the bucket in the same way as the later steps use it.
-func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
-	b, upload := bucket{transport, cmp.Or(u.Patience, askTimeout)}, u.Order.Upload
+// reach tests access to the bucket in the same way as the later steps use it. Without an upload, it requests the order's download.
+func (u *Mover) reach(ctx context.Context, transport http.RoundTripper, upload *Upload) error {
+	b := bucket{transport, cmp.Or(u.Patience, askTimeout)}
 	if upload == nil {
 		return b.reach(ctx, u.Order.Download.URL)
 	}
@@ -27,17 +27,6 @@ func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 	defer parts.release()
 	_, err := io.Copy(parts, strings.NewReader("steading"))
 	return cmp.Or(err, parts.Close())
-}
-
-// quickReachTimeout limits the test of the bucket in an [Ask] order. It is short, because a [Reach] order follows a failure.
-const quickReachTimeout = 3 * time.Second
-
-// reachesQuickly reports whether the bucket passes its test. A failure is not conclusive, because the pod has the variables of a server's
-// container, which may name a proxy that the pods of volumes do not use.
-func (u *Mover) reachesQuickly(ctx context.Context, transport http.RoundTripper) bool {
-	ctx, cancel := context.WithTimeout(ctx, quickReachTimeout)
-	defer cancel()
-	return u.reach(ctx, transport) == nil
 }
 
 // login logs in to the data store's server, retrying until the server is ready, and checks the preconditions of the order's action.

@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/compression"
 	"github.com/steading-dev/steading/providers/backup/delta"
 	"github.com/steading-dev/steading/providers/backup/httptransport"
+	"github.com/steading-dev/steading/providers/backup/readahead"
 	"github.com/steading-dev/steading/providers/backup/recipe"
 	"github.com/steading-dev/steading/providers/internal/datastores"
 )
@@ -41,7 +42,7 @@ type Mover struct {
 	suffix         string
 	volume         VolumeReport
 	ownersLost     bool
-	reached        bool
+	trialFailed    bool
 	fileSystemSize int64
 	// base is set if the dump is written as a delta. signature describes a full dump that may become a base.
 	base      *delta.Base
@@ -60,7 +61,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
 	report.FileSystemSize = u.fileSystemSize
-	report.Reached = u.reached
+	report.TrialFailed = u.trialFailed
 	if err != nil {
 		report.Reason, report.Message, report.Damaged = reasonOf(err), oneLine(err.Error()), errors.Is(err, recipe.ErrDamaged)
 		report.Incomplete = errors.Is(err, recipe.ErrIncomplete)
@@ -83,10 +84,13 @@ func (u *Mover) run(ctx context.Context) error {
 		return failedError{InvalidOrder, errors.New("provider-backup before v0.11.0 ordered this copy, in an earlier format: finish the upgrade, and try again")}
 	}
 	if o.Action == Reach {
-		return u.reach(ctx, transport)
+		return u.reach(ctx, transport, o.Upload)
 	}
-	if o.Action == Ask && o.Upload != nil {
-		u.reached = u.reachesQuickly(ctx, transport)
+	if o.Action == Dump && o.Trial != nil {
+		if err := u.reach(ctx, transport, o.Trial); err != nil {
+			u.trialFailed = true
+			return err
+		}
 	}
 	b := bucket{&renewingTransport{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
 	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.markFixed}
@@ -167,7 +171,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 		out, in := io.Pipe()
 		var writing sync.WaitGroup
 		writing.Go(func() {
-			buffered := bufio.NewWriterSize(in, aheadBlockSize)
+			buffered := bufio.NewWriterSize(in, readahead.BlockSize)
 			err := write(ctx, io.MultiWriter(buffered, &u.dataSize))
 			if err == nil {
 				u.markFixed()
@@ -178,8 +182,8 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 			in.CloseWithError(err)
 		})
 		defer writing.Wait()
-		ahead := readAhead(out)
-		defer ahead.stop(func() { cancel(); _ = out.Close() })
+		ahead := readahead.New(out)
+		defer ahead.Stop(func() { cancel(); _ = out.Close() })
 		compressed := compression.NewWriter(encrypted)
 		if err := u.encode(compressed, ahead); err != nil {
 			return err
@@ -261,21 +265,21 @@ func (u *Mover) openStored(ctx context.Context, b bucket, d *Download) (io.ReadC
 		file.release()
 		return nil, err
 	}
-	decrypted := readAhead(plain)
+	decrypted := readahead.New(plain)
 	release := func() error {
-		decrypted.stop(cancel)
+		decrypted.Stop(cancel)
 		file.release()
-		return decrypted.failure()
+		return decrypted.Failure()
 	}
 	decompressed, err := compression.NewReader(decrypted)
 	if err != nil {
 		return nil, cmp.Or(release(), error(failedError{BundleDamaged, err}))
 	}
-	ahead := readAhead(decompressed)
+	ahead := readahead.New(decompressed)
 	return artifact{ahead, func() error {
-		ahead.stop(cancel)
-		if err := release(); ahead.failure() != nil {
-			return cmp.Or(err, ahead.failure())
+		ahead.Stop(cancel)
+		if err := release(); ahead.Failure() != nil {
+			return cmp.Or(err, ahead.Failure())
 		}
 		return nil
 	}}, nil

@@ -18,6 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"filippo.io/age"
+
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/datastores"
@@ -196,13 +198,15 @@ func TestReachAndCheck(t *testing.T) {
 	}
 }
 
-func TestAskAlsoTestsTheBucket(t *testing.T) {
-	o := newFileStore(t, 0).order
-	o.Action = mover.Ask
-	for status, want := range map[int]bool{http.StatusOK: true, http.StatusForbidden: false} {
+func TestADumpTestsTheBucketFirst(t *testing.T) {
+	for status, fails := range map[int]bool{http.StatusOK: false, http.StatusForbidden: true} {
 		store := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }))
-		o.Upload = &mover.Upload{URL: store.URL + "?uploadId=1", PartSize: 1 << 10, Parts: []string{"partNumber=1"}}
-		if r := bundles.InProcess()(t.Context(), o); !r.Done || r.Reached != want {
+		o := newFileStore(t, 1).order
+		o.Action = mover.Dump
+		o.Key, o.Recipients = "acme/bundle/data.zst.age", []string{must(age.GenerateX25519Identity()).Recipient().String()}
+		o.Upload = &mover.Upload{URL: store.URL + "?uploadId=1", PartSize: 1 << 20, Parts: []string{"partNumber=1"}}
+		o.Trial = &mover.Upload{URL: store.URL + "?uploadId=2", PartSize: 1 << 10, Parts: []string{"partNumber=1"}}
+		if r := bundles.InProcess()(t.Context(), o); r.Done == fails || r.TrialFailed != fails || (r.DataSize == 0) != fails {
 			t.Errorf("with the status %d: %+v", status, r)
 		}
 		store.Close()

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/klauspost/compress/gzip"
 
@@ -34,7 +35,7 @@ const (
 	Check Action = "Check"
 	// Reach tests access to the bucket: it uploads one part of the Upload, or else requests Download.URL, whose object need not exist.
 	Reach Action = "Reach"
-	// Ask checks whether the store's server can be dumped. If the order has an Upload, it also tries [Reach], and sets Report.Reached.
+	// Ask checks whether the store's server can be dumped.
 	Ask Action = "Ask"
 	// Fit checks whether the component's image can restore the artifact in Order.Download.
 	Fit Action = "Fit"
@@ -63,6 +64,8 @@ type Order struct {
 	Recipients []string  `json:"recipients,omitempty"`
 	Upload     *Upload   `json:"upload,omitempty"`
 	Download   *Download `json:"download,omitempty"`
+	// Trial is an upload with which a dump tests the bucket first, like [Reach].
+	Trial *Upload `json:"trial,omitempty"`
 	// Base is the full copy that the incremental Download applies to.
 	Base *Download `json:"base,omitempty"`
 	// Passes is set for a dump that may be incremental, and during which the environment may be frozen. Without it, the dump is a full copy
@@ -170,7 +173,7 @@ func ParseOrder(file []byte) (Order, error) {
 func (o Order) validate() error {
 	switch o.Action {
 	case Dump:
-		if o.Upload == nil || o.Upload.PartSize <= 0 || o.Passes != nil && o.Passes.Index != nil && o.Passes.Index.PartSize <= 0 {
+		if uploads, _ := o.Links(); o.Upload == nil || slices.ContainsFunc(uploads, func(u *Upload) bool { return u.PartSize <= 0 }) {
 			return errors.New("the mover's instructions have no upload")
 		}
 	case Restore, Fit:
@@ -182,11 +185,7 @@ func (o Order) validate() error {
 			return errors.New("the mover's instructions have neither an upload nor a download")
 		}
 		return nil
-	case Ask:
-		if o.Upload != nil && o.Upload.PartSize <= 0 {
-			return errors.New("the mover's instructions have an invalid upload")
-		}
-	case Check, Measure, Empty:
+	case Ask, Check, Measure, Empty:
 	default:
 		return fmt.Errorf("the mover's instructions have the unknown action %.40q", o.Action)
 	}

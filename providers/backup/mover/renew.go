@@ -12,7 +12,7 @@ import (
 // Links returns the order's uploads, and the URLs that it reads.
 func (o Order) Links() (uploads []*Upload, downloads []*string) {
 	passes := cmp.Or(o.Passes, &Passes{})
-	for _, u := range []*Upload{o.Upload, passes.Index} {
+	for _, u := range []*Upload{o.Upload, passes.Index, o.Trial} {
 		if u != nil {
 			uploads = append(uploads, u)
 		}

@@ -54,8 +54,8 @@ type Report struct {
 	OutOfSpace bool `json:"outOfSpace,omitempty"`
 	// FileSystemSize is the size in bytes of the file system of the order's volume. It is zero if it is unknown.
 	FileSystemSize int64 `json:"fileSystemSize,omitempty"`
-	// Reached is true if an [Ask] order has tested the bucket successfully.
-	Reached bool `json:"reached,omitempty"`
+	// TrialFailed is true if a dump has failed in its test of the bucket, before it read any data.
+	TrialFailed bool `json:"trialFailed,omitempty"`
 	// Stage is the dump's progress with respect to the pause.
 	Stage Stage `json:"stage,omitempty"`
 	// Volume describes a finished dump.

@@ -70,7 +70,7 @@ func TestAStoppedEnvironmentHasItsBucketSaved(t *testing.T) {
 	w.useBucket("dev", "one")
 	w.stop()
 	w.want(w.export("first").Progress, v1alpha1.Complete)
-	w.wantOnce("Ask s3 app/uploads", "Dump volume devops/home", "Dump volume db/data", "Dump s3 app/uploads")
+	w.wantOnce("Reach", "Ask s3 app/uploads", "Dump volume devops/home", "Dump volume db/data", "Dump s3 app/uploads")
 }
 
 func TestACloneNeverUsesTheBucketOfItsSource(t *testing.T) {

@@ -99,23 +99,20 @@ func TestADatabaseWithoutAnExactDumpIsCopiedAsFiles(t *testing.T) {
 	}
 }
 
-func TestASeparatePodTestsTheBucketIfTheDatabasesPodCannot(t *testing.T) {
-	for name, tc := range map[string]struct {
-		ask, reach mover.Report
-		want       v1alpha1.Phase
-	}{
-		"only the database's pod fails": {mover.Report{Done: true}, mover.Report{Done: true}, v1alpha1.Complete},
-		"both pods fail":                {mover.Report{Done: true}, mover.Report{Reason: mover.StoreUnreachable}, v1alpha1.Failed},
-		"the database is broken too":    {mover.Report{Reason: mover.LoginFailed}, mover.Report{Reason: mover.StoreUnreachable}, v1alpha1.Failed},
-	} {
-		t.Run(name, func(t *testing.T) {
+func TestABucketThatPodsCannotUseFailsABackupWithoutAPause(t *testing.T) {
+	for _, reason := range []string{mover.StoreUnreachable, mover.StoreRefused} {
+		for _, stopped := range []bool{false, true} {
 			w := newWorld(t, &lostwrites.Line{})
-			w.runtime.fails = map[string]mover.Report{"Ask postgres db/rows": tc.ask, "Reach": tc.reach}
-			w.want(w.export("first").Progress, tc.want)
-			if !slices.Contains(w.runtime.ran, "Reach") || (w.runtime.pauses > 0) != (tc.want == v1alpha1.Complete) || len(w.bucket.Uploads()) > 0 {
-				t.Errorf("the steps are %q, with %d pauses, and left the uploads %q", w.runtime.ran, w.runtime.pauses, w.bucket.Uploads())
+			if stopped {
+				w.stop()
 			}
-		})
+			w.runtime.fails["Reach"] = mover.Report{Reason: reason, Message: "no route"}
+			e := w.export("first")
+			w.want(e.Progress, v1alpha1.Failed, "no route")
+			if string(e.Reason) != reason || e.Attempts != 1 || w.runtime.pauses > 0 || len(w.bucket.Uploads()) > 0 {
+				t.Errorf("stopped=%t: %s after %d attempts and %d pauses, with the uploads %q", stopped, e.Reason, e.Attempts, w.runtime.pauses, w.bucket.Uploads())
+			}
+		}
 	}
 }
 
@@ -130,6 +127,9 @@ func TestBackupAsFilesDumpsOnlyServersThatNeedIt(t *testing.T) {
 	w.finish(export, &export.Status.Phase)
 	if e := export.Status.Environments[0]; !e.Good() || storesOf(e) != "volume devops/home, volume db/data, redis cache/keys" || len(e.NotIncluded) > 0 {
 		t.Errorf("got %+v", e)
+	}
+	if slices.Contains(w.runtime.ran, "Ask postgres db/rows") || slices.Contains(w.runtime.ran, "Reach") || len(w.bucket.Uploads()) > 0 {
+		t.Errorf("the steps are %q, and left the uploads %q", w.runtime.ran, w.bucket.Uploads())
 	}
 }
 

@@ -246,6 +246,16 @@ func (w *world) runUnit(task *runtimev1.Task, s *runtimev1.Step) {
 		unit.Report = string(text)
 		return
 	}
+	if order.Trial != nil {
+		if report, fails := w.runtime.fails["Reach"]; fails {
+			report.TrialFailed = true
+			text, err := json.Marshal(report)
+			w.must(err)
+			unit.Exited, unit.Report = true, string(text)
+			return
+		}
+		w.send(http.MethodPut, order.Trial.URL+"&"+order.Trial.Parts[0], []byte("steading"))
+	}
 	if name == w.runtime.stalls || w.awaitsSignal(order) {
 		unit.Report = `{"stage":"Waiting"}`
 		return
@@ -313,8 +323,6 @@ func (w *world) carryOut(o mover.Order, store *runtimev1.StoreReference) mover.R
 			break
 		}
 		w.runtime.data[store.Component] = w.unpack(content)
-	case mover.Ask:
-		report.Reached = o.Upload != nil
 	case mover.Empty:
 		w.runtime.emptied = append(w.runtime.emptied, o.Dir)
 	default:

@@ -181,11 +181,19 @@ func (x export) prepare(ctx context.Context) error {
 		case !s.Declaration.External() && (s.Host == "" || in.Stopped):
 		case s.Broken != "":
 			decide.LeaveOut(x.Status.Progress, s, s.Broken)
+		case x.owner.Spec.Files && !s.Declaration.External() && decide.FilesSuffice(in, s): // The server will not be dumped.
 		case s.Kind != datastores.Command: // Custom commands have no login to test.
 			jobs = append(jobs, reconciliation.Job{Action: mover.Ask, Store: &s, Doing: "asking " + s.Describe()})
 		}
 	}
-	_, err := x.Task.Prepare(ctx, x.WithBucketTest(ctx, jobs), func(s runtimev1.FoundStore, err error) bool {
+	planned, err := x.chooseStores(ctx)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(planned.Stores, x.IsLiveHome) { // Otherwise, the home's mover tests the bucket, which saves the start of a pod.
+		jobs = slices.Insert(jobs, 0, x.TryBucket(ctx, true))
+	}
+	_, err = x.Task.Prepare(ctx, jobs, func(s runtimev1.FoundStore, err error) bool {
 		if failure.Reason(err) == mover.DumpInexact {
 			return x.avoidInexactDump(s, err)
 		}
@@ -199,15 +207,20 @@ func (x export) avoidInexactDump(s runtimev1.FoundStore, cause error) bool {
 	if !decide.FilesSuffice(x.Inventory(), s) {
 		return x.Status.Note("%v, but the database cannot be copied as files", cause)
 	}
-	return !x.owner.Spec.Files && decide.LeaveOutInexact(x.Status.Progress, s, cause.Error())
+	return decide.LeaveOutInexact(x.Status.Progress, s, cause.Error())
+}
+
+// chooseStores returns the stores to copy, given the failures so far.
+func (x export) chooseStores(ctx context.Context) (decide.Dump, error) {
+	scope, err := x.scope(ctx)
+	return decide.ExportDump(x.Inventory(), x.Export.NotIncluded, x.owner.Spec.Files).WithoutUnmountable(x.Inventory(), scope), err
 }
 
 func (x export) plan(ctx context.Context) error {
-	scope, err := x.scope(ctx)
+	planned, err := x.chooseStores(ctx)
 	if err != nil {
 		return err
 	}
-	planned := decide.ExportDump(x.Inventory(), x.Export.NotIncluded, x.owner.Spec.Files).WithoutUnmountable(x.Inventory(), scope)
 	if slices.ContainsFunc(planned.Stores, x.IsLiveHome) {
 		planned.Stores = decide.ChooseWithHome(x.Inventory(), planned.Stores)
 	}

@@ -117,35 +117,12 @@ func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.Fo
 		case !report.Done:
 			return false, err
 		}
-		if j.testsBucket() {
+		if j.Action == mover.Reach {
 			t.platform.abortUploads(ctx, t.Object, t.id(j))
 		}
 	}
 	t.Want().Prepared = true
 	return true, nil
-}
-
-func (j Job) testsBucket() bool {
-	return j.Action == mover.Reach || j.Action == mover.Ask && j.Sign != nil
-}
-
-// WithBucketTest adds the test of the bucket to a list of [mover.Ask] jobs. The last job runs the test, which saves the start of a pod.
-// The job from [Run.TryBucket] follows only if that test does not pass.
-func (r *Run) WithBucketTest(ctx context.Context, asks []Job) []Job {
-	test := r.TryBucket(ctx, true)
-	if len(asks) == 0 {
-		return []Job{test}
-	}
-	jobs := slices.Clone(asks)
-	last := &jobs[len(jobs)-1]
-	last.Sign = test.Sign
-	seen, _ := r.Task.Observe(*last)
-	if report, err := mover.ParseReport([]byte(seen.Report)); err == nil && report.Reached {
-		return jobs
-	}
-	// Before v0.11.0, the test came first. With the same description, a transfer that continues after an upgrade would skip the other jobs.
-	test.Doing += ", in a separate pod"
-	return append(jobs, test)
 }
 
 // TryBucket returns the job that tests whether pods of the environment can reach the bucket. A restore without a safety copy only needs

@@ -90,6 +90,18 @@ func (t *Task) OrderSecret(ctx context.Context, j Job) (map[string][]byte, error
 	return secret.Data, err
 }
 
+// AbortTrial frees the part with which a dump has tested the bucket, given the entries of its order's Secret. A failure leaves the part to
+// the catalog's hourly sweep.
+func (t *Task) AbortTrial(ctx context.Context, secret map[string][]byte) {
+	order, err := mover.ParseOrder(secret[names.OrderKey])
+	if err == nil {
+		err = t.catalog.Bucket.AbortUploads(ctx, &mover.Order{Trial: order.Trial})
+	}
+	if err != nil {
+		t.platform.Options.Log.Debug("Cannot abort an upload", "task", t.Object.Name, "error", err)
+	}
+}
+
 // RefreshURLs gives a running step new presigned URLs once the bucket's credential has changed, since the old URLs expire with their
 // credential. A failure is only logged, because the old URLs may stay valid long enough.
 func (t *Task) RefreshURLs(ctx context.Context, step *runtimev1.Step) {

@@ -63,7 +63,7 @@ func (u upload) job(ctx context.Context) reconciliation.Job {
 func (u upload) take(ctx context.Context) (mover.Report, error) {
 	job := u.job(ctx)
 	report, err := u.Task.Take(ctx, job)
-	if err != nil && u.inPasses(u.store) {
+	if err != nil && u.inPasses(u.store) && !report.TrialFailed {
 		return report, u.RetryInFull(err)
 	}
 	if err != nil || !report.Done {
@@ -72,6 +72,9 @@ func (u upload) take(ctx context.Context) (mover.Report, error) {
 	secret, err := u.Task.OrderSecret(ctx, job)
 	if err != nil {
 		return report, err
+	}
+	if u.testsBucket() {
+		u.Task.AbortTrial(ctx, secret)
 	}
 	// Two uploads may stay empty, and are then aborted. The copy ahead of the pause is uploaded only if no earlier copy is suitable. The
 	// index is uploaded only for a full copy.
@@ -111,6 +114,12 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 		}
 		o.Turn = &mover.Download{URL: url}
 	}
+	if u.testsBucket() {
+		o.Trial, err = store.BeginTrial(ctx, u.Tenant(), u.Task.URLTTL())
+		if err != nil {
+			return err
+		}
+	}
 	id, err := store.Begin(ctx, u.key())
 	if err != nil {
 		return err
@@ -128,6 +137,9 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	o.Upload, err = store.PresignParts(ctx, u.key(), id, room, u.Task.URLTTL())
 	return err
 }
+
+// testsBucket reports whether the mover tests the bucket first. The pause waits for these movers, so a failure causes no downtime.
+func (u upload) testsBucket() bool { return u.timing == aheadOfPause || u.IsLiveHome(u.store) }
 
 // copiesExcluded reports whether the bundle includes the files that a volume's option exclude matches. A restore and a move both remove
 // those files afterwards.

@@ -1,29 +1,31 @@
-package mover
+// Package readahead reads a stream in a goroutine, so that two stages of a copy run on separate cores.
+package readahead
 
 import "io"
 
-const (
-	aheadBlocks    = 4
-	aheadBlockSize = 512 << 10
-)
+// BlockSize is the number of bytes that a [Reader] passes between its goroutines at a time.
+const BlockSize = 512 << 10
+
+const blocks = 4
 
 type block struct {
 	content []byte
 	err     error
 }
 
-// An aheadReader reads its source in a goroutine, a few blocks ahead of its caller.
-type aheadReader struct {
+// A Reader reads its source in a goroutine, a few blocks ahead of its caller.
+type Reader struct {
 	free    chan []byte
 	filled  chan block
 	current block
 	offset  int
 }
 
-func readAhead(source io.Reader) *aheadReader {
-	a := &aheadReader{free: make(chan []byte, aheadBlocks), filled: make(chan block, aheadBlocks)}
-	for range aheadBlocks {
-		a.free <- make([]byte, aheadBlockSize)
+// New starts to read source. The caller must call [Reader.Stop].
+func New(source io.Reader) *Reader {
+	a := &Reader{free: make(chan []byte, blocks), filled: make(chan block, blocks)}
+	for range blocks {
+		a.free <- make([]byte, BlockSize)
 	}
 	go func() {
 		defer close(a.filled)
@@ -42,7 +44,7 @@ func readAhead(source io.Reader) *aheadReader {
 	return a
 }
 
-func (a *aheadReader) Read(b []byte) (int, error) {
+func (a *Reader) Read(b []byte) (int, error) {
 	for a.offset == len(a.current.content) {
 		if a.current.err != nil {
 			return 0, a.current.err
@@ -51,7 +53,7 @@ func (a *aheadReader) Read(b []byte) (int, error) {
 			a.free <- a.current.content
 		}
 		a.current, a.offset = <-a.filled, 0
-		if err := a.failure(); err != nil {
+		if err := a.Failure(); err != nil {
 			a.current.content = nil // Discard the rest of a broken file.
 		}
 	}
@@ -60,16 +62,16 @@ func (a *aheadReader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// failure returns the error from the source reader, once Read has reached that error. It returns nil for io.EOF.
-func (a *aheadReader) failure() error {
+// Failure returns the error from the source reader, once Read has reached that error. It returns nil for io.EOF.
+func (a *Reader) Failure() error {
 	if a.current.err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
 		return nil
 	}
 	return a.current.err
 }
 
-// stop interrupts the source and waits for the goroutine.
-func (a *aheadReader) stop(interrupt func()) {
+// Stop interrupts the source and waits for the goroutine.
+func (a *Reader) Stop(interrupt func()) {
 	interrupt()
 	close(a.free)
 	for range a.filled {
