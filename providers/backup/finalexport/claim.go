@@ -31,7 +31,10 @@ func skips(claim client.Object) bool {
 
 // claimChanged reports whether an update of a claim affects the last backup, or the objects that are copied for it.
 func claimChanged(before, now client.Object) bool {
-	return skips(before) != skips(now) || before.GetGeneration() != now.GetGeneration() || manifests.IsApplied(before) != manifests.IsApplied(now)
+	if skips(before) != skips(now) || manifests.IsApplied(before) != manifests.IsApplied(now) {
+		return true
+	}
+	return before.GetGeneration() != now.GetGeneration() && (manifests.IsApplied(now) || now.GetDeletionTimestamp() != nil)
 }
 
 // observeDeletion retains the FinalExport of a deleted claim until the last backup is complete or abandoned.

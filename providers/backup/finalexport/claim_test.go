@@ -122,3 +122,21 @@ func TestADeletedFinalExportCreatesNoBackup(t *testing.T) {
 	w.wantHeld(false, "", "")
 	w.wantCreated(0)
 }
+
+func TestOnlyTheChangeOfAClaimFromAManifestUpdatesTheCopies(t *testing.T) {
+	for _, applied := range []bool{false, true} {
+		before := emptyClaim()
+		if applied {
+			before.ManagedFields = []metav1.ManagedFieldsEntry{{Operation: metav1.ManagedFieldsOperationApply}}
+		}
+		now := before.DeepCopy()
+		now.Generation++
+		if got := claimChanged(before, now); got != applied {
+			t.Errorf("applied=%t: a change of the spec gives %t", applied, got)
+		}
+		now.DeletionTimestamp = new(metav1.Now())
+		if !claimChanged(before, now) {
+			t.Errorf("applied=%t: the deletion is ignored", applied)
+		}
+	}
+}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -20,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/backupdefaults"
+	"github.com/steading-dev/steading/internal/disposable"
 	"github.com/steading-dev/steading/internal/retention"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/integrity"
@@ -39,12 +42,7 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs,
 			framework.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *v1alpha1.TenantExport) bool {
 				return now.Status.Phase.Final()
 			}))),
-			framework.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *steading.Environment) bool {
-				return before.Generation != now.Generation || before.Status.Power != now.Status.Power ||
-					before.Status.DefaultBackupsSkipped != now.Status.DefaultBackupsSkipped ||
-					before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason ||
-					before.Status.GetCondition(steading.ConditionDataKept).Reason != now.Status.GetCondition(steading.ConditionDataKept).Reason
-			}))),
+			framework.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(affectsPlan))),
 			framework.Watch(mgr, &v1alpha1.Origin{}, framework.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *v1alpha1.Origin) bool {
 				return now.Status.AtProvider.Phase.Final() && !before.Status.AtProvider.Phase.Final()
 			}))),
@@ -53,6 +51,17 @@ func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs,
 			}))),
 		},
 	}.Setup(mgr, o)
+}
+
+// affectsPlan reports whether an update of an Environment may change which backups are due, or what is reported about them.
+func affectsPlan(before, now *steading.Environment) bool {
+	changed := func(t xpv2.ConditionType) bool {
+		return before.Status.GetCondition(t).Reason != now.Status.GetCondition(t).Reason
+	}
+	return !equality.Semantic.DeepEqual(before.Spec.Backup, now.Spec.Backup) ||
+		meta.WasDeleted(before) != meta.WasDeleted(now) || disposable.Is(before) != disposable.Is(now) ||
+		before.Status.Power != now.Status.Power || before.Status.DefaultBackupsSkipped != now.Status.DefaultBackupsSkipped ||
+		changed(steading.ConditionRestored) || changed(steading.ConditionDataKept)
 }
 
 // Connector returns the function that creates the external client for a BackupSchedule.

@@ -158,3 +158,21 @@ func TestTheTenantsScheduleObeysFiles(t *testing.T) {
 		t.Errorf("an environment without a schedule gets the warning %q", err)
 	}
 }
+
+func TestOnlySomeChangesOfAnEnvironmentAffectThePlan(t *testing.T) {
+	for name, tc := range map[string]struct {
+		edit func(*steading.Environment)
+		want bool
+	}{
+		"a service":     {func(e *steading.Environment) { e.Spec.Services = []steading.Service{{Name: "web"}} }, false},
+		"its schedule":  {func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Schedule: "0 3 * * *"} }, true},
+		"its deletion":  {func(e *steading.Environment) { e.DeletionTimestamp = new(metav1.Now()) }, true},
+		"its first run": {func(e *steading.Environment) { e.Status.Power = steading.PowerRunning }, true},
+	} {
+		now := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
+		tc.edit(now)
+		if got := affectsPlan(&steading.Environment{}, now); got != tc.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}

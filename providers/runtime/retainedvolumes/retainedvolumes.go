@@ -26,12 +26,13 @@ func IsUnused(claim *corev1.PersistentVolumeClaim) bool {
 
 // List returns an environment's retained volumes, sorted by name: those that their chart no longer uses, and those whose component is not
 // installed. The result also includes every volume that was created for spec.volumes, because only the Environment shows which of them were
-// removed. List reads Releases only if there are labeled volumes.
+// removed. List reads Releases only if a component has such volumes.
 func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identity, namespace string) (all []steading.KeptVolume, _ error) {
 	claims, releases := &corev1.PersistentVolumeClaimList{}, &v1alpha1.ReleaseList{}
 	ours := client.MatchingLabels{names.LabelComposite: string(id.UID)}
 	err := cluster.List(ctx, claims, client.InNamespace(namespace), ours, client.HasLabels{names.LabelKept})
-	if err == nil && len(claims.Items) > 0 {
+	ofComponent := func(c corev1.PersistentVolumeClaim) bool { return c.Labels[names.LabelComponent] != "" }
+	if err == nil && slices.ContainsFunc(claims.Items, ofComponent) {
 		err = system.List(ctx, releases, client.InNamespace(names.SystemNamespace), ours)
 	}
 	if err != nil {
