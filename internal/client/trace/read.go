@@ -24,15 +24,27 @@ type chainBuilder struct {
 func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, error) {
 	ctx, cache := client.WithCache(ctx)
 	defer cache.Close()
-	return &read(ctx, c, claim).Chain, ctx.Err()
+	return &read(ctx, c, claim, withComposite).Chain, ctx.Err()
 }
 
+// A depth selects the parts of a chain that are read.
+type depth int
+
+const (
+	// withComposite includes the composite and its managed resources, if the caller may read them.
+	withComposite depth = iota
+	// withoutComposite gives the chain that a user of a tenant sees.
+	withoutComposite
+)
+
 // read builds a chain. ctx must have a [client.Cache].
-func read(ctx context.Context, c *client.Client, claim client.Claim) *chainBuilder {
+func read(ctx context.Context, c *client.Client, claim client.Claim, d depth) *chainBuilder {
 	c.Prefetch(ctx, sourcesOf(claim)...)
 	chain, conditions := newChain(claim)
 	r := &chainBuilder{Chain: chain, caller: c}
-	r.Root.Parts = r.composites(ctx)
+	if d == withComposite {
+		r.Root.Parts = r.composites(ctx)
+	}
 	if len(r.Root.Parts) == 0 {
 		r.Root.Parts = slices.Clone(conditions)
 	}
@@ -78,6 +90,11 @@ const followPause = 400 * time.Millisecond
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends. It reads
 // each object once, and then watches it. It returns the API's NotFound error when the claim is gone.
 func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Chain) (done bool)) error {
+	return follow(ctx, c, ref, time.Time{}, show)
+}
+
+// follow implements [Follow]. Until the time slowAt, it reads an environment's composite only if something has failed.
+func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.Time, show func(*Chain) (done bool)) error {
 	claimCtx, claimCache := client.WithCache(ctx)
 	defer claimCache.Close()
 	partsCtx, partsCache := client.WithCache(ctx)
@@ -94,7 +111,12 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 			return err
 		}
 		poll := permissions.update(claim)
-		r := read(partsCtx, c, claim)
+		d := withComposite
+		var slow <-chan time.Time
+		if _, ok := claim.(*steading.Environment); ok && time.Now().Before(slowAt) && Explain(claim).State != Broken {
+			d, slow = withoutComposite, time.After(time.Until(slowAt))
+		}
+		r := read(partsCtx, c, claim, d)
 		r.Behind = behind
 		var overdue <-chan time.Time
 		if left := change.update(&r.Chain, time.Now()); left > 0 {
@@ -115,6 +137,7 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 		case <-partChanged:
 		case <-poll:
 		case <-overdue:
+		case <-slow:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -124,11 +147,17 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 // maxOutage is how long [Until] retries. It is longer than a restart of the API server.
 const maxOutage = time.Minute
 
-// Until calls [Follow] until done returns true. It retries for up to maxOutage after errors that may be transient.
+// usualWait is how long most changes take. The composite only explains a wait, and reading it costs ten requests while the API server is
+// busy with the change.
+const usualWait = 5 * time.Second
+
+// Until is like [Follow], but retries for up to maxOutage after errors that may be transient. The chain of an environment includes its
+// composite only after a failure, or after usualWait.
 func Until(ctx context.Context, c *client.Client, ref client.Ref, done func(*Chain) bool) error {
+	slowAt := time.Now().Add(usualWait)
 	var failingSince time.Time
 	return client.Poll(ctx, 0, func() (bool, error) {
-		err := Follow(ctx, c, ref, func(now *Chain) bool {
+		err := follow(ctx, c, ref, slowAt, func(now *Chain) bool {
 			failingSince = time.Time{}
 			return done(now)
 		})

@@ -8,7 +8,7 @@ import (
 
 // sourcesOf returns the lists of a chain that do not depend on each other, and can therefore be read concurrently.
 func sourcesOf(claim client.Claim) []client.Ref {
-	refs := []client.Ref{compositeOf(claim), eventsOf(claim)}
+	refs := []client.Ref{eventsOf(claim)}
 	e, ok := claim.(*steading.Environment)
 	if !ok {
 		return refs

@@ -43,6 +43,9 @@ func (o *Options) Run(ctx context.Context) error {
 	if o.Watch {
 		name, deleting := c.Title(), c.Claim.GetDeletionTimestamp() != nil
 		c, err = traceprint.Await(ctx, o.Caller, c.Claim, o.Timeout, o.Err, isSettled)
+		if err == nil && !c.Unprocessed() { // A short wait does not read all parts.
+			c, err = trace.Read(ctx, o.Caller, c.Claim)
+		}
 		if kerrors.IsNotFound(err) {
 			terminal.Say(o.Err, name+" is deleted")
 			if !deleting {
