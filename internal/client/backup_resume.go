@@ -100,9 +100,10 @@ func starts(e *steading.Environment) bool {
 		!slices.ContainsFunc(e.Status.Components, failed)
 }
 
-// pausedBy reports whether holder pauses the environment.
+// pausedBy reports whether holder pauses the environment. At the end of a pause, Crossplane removes the holder before it changes the
+// condition, so a pause without a holder still counts.
 func pausedBy(e *steading.Environment, holder steading.Holder) bool {
-	if by := e.Status.PausedBy; by == nil || *by != holder {
+	if by := e.Status.PausedBy; by != nil && *by != holder {
 		return false
 	}
 	return e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue

@@ -35,6 +35,7 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		paused + `, "pausedBy": {"kind": "TenantExport", "name": "good-2"}`: false,
 		paused + `, "pausedBy": {"kind": "TenantRestore", "name": "good"}`:  false,
 		`"conditions": [{"type": "Paused", "status": "False"}]`:             false,
+		paused: true, // Crossplane has written only the first half of the status.
 	} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = fmt.Fprintf(w, `{"status": {%s}}`, status)
