@@ -199,8 +199,10 @@ test-versions: ## Run the acceptance tests on the oldest and the newest Kubernet
 	$(MAKE) test-node-versions
 
 .PHONY: test-node-newest
-test-node-newest: ## Run test-node with the newest Kubernetes. Needs root on Debian 12.
+test-node-newest: ## Run test-node with the newest Kubernetes and containerd. Needs root on Debian 12.
 	$(call BUILD_KUBERNETES,kubernetes-newest,newest,$(CONTROL_PLANE) kubelet kube-proxy)
+	cd local/tools/containerd-newest && module=github.com/containerd/containerd/v2 && GOGC=400 $(GO) build -o '$(CURDIR)/$(BUILD)/newest/' \
+		-ldflags="-s -X $$module/version.Version=$$($(GO) list -m -f '{{.Version}}' $$module)" $$module/cmd/containerd{,-shim-runc-v2}
 	STEADING_KUBERNETES='$(CURDIR)/$(BUILD)/newest' $(MAKE) test-node
 
 .PHONY: test-node-versions

@@ -10,6 +10,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/protobuf/types/known/emptypb"
+
+	"github.com/steading-dev/steading/local/toolchain"
 )
 
 // containerdConfig is containerd's configuration. It places all of containerd's files in the node's directory, or on mounts that disappear
@@ -77,7 +79,19 @@ const networkConfig = `{
 }
 `
 
-// startContainerd starts Debian's containerd, which uses Debian's runc and CNI plugins.
+// containerdCommand returns the command that runs Debian's containerd, unless the directory of [toolchain.KubernetesVariable] has one.
+func (p *Plane) containerdCommand() ([]string, error) {
+	dir := os.Getenv(toolchain.KubernetesVariable)
+	if _, err := os.Stat(filepath.Join(dir, "containerd")); dir == "" || err != nil {
+		return []string{"/usr/bin/containerd"}, nil //nolint:nilerr // The directory need not have containerd.
+	}
+	_, noShim := p.copyToNode(filepath.Join(dir, "containerd-shim-runc-v2"))
+	program, err := p.copyToNode(filepath.Join(dir, "containerd"))
+	// containerd finds its shim on the PATH.
+	return []string{"/bin/sh", "-c", `PATH=${0%/*}:$PATH exec "$0" "$@"`, program}, errors.Join(noShim, err)
+}
+
+// startContainerd starts containerd, which uses Debian's runc and CNI plugins.
 func (p *Plane) startContainerd(ctx context.Context) error {
 	for file, content := range map[string]string{
 		"containerd.toml": containerdConfig,
@@ -88,7 +102,11 @@ func (p *Plane) startContainerd(ctx context.Context) error {
 			return err
 		}
 	}
-	c := p.onNode("containerd", "/usr/bin/containerd", "--config="+nodeMountPoint+"/containerd.toml")
+	command, err := p.containerdCommand()
+	if err != nil {
+		return err
+	}
+	c := p.onNode("containerd", command[0], append(command[1:], "--config="+nodeMountPoint+"/containerd.toml")...)
 	c.Ready = func(ctx context.Context) error { return servesCRI(ctx, p.nodeFile("containerd/containerd.sock")) }
 	return p.Supervisor.Start(ctx, c)
 }

@@ -72,7 +72,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	if err := p.nodeKubeconfig("kubelet", "system:node:"+NodeName, "system:nodes"); err != nil {
 		return err
 	}
-	program, err := p.onNodeProgram(Kubelet)
+	program, err := p.copyToNode(p.tools.Path(Kubelet))
 	if err != nil {
 		return err
 	}
@@ -94,19 +94,20 @@ func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 	return writeKubeconfig(p.nodeFile(file+".kubeconfig"), p.name, p.server, p.ca.pem, auth)
 }
 
-// onNodeProgram copies a tool to the node's directory, and returns its path on the node. The copy is needed because the node's mounts may
+// copyToNode copies a program to the node's directory, and returns its path on the node. The copy is needed because the node's mounts may
 // hide the user's cache directory.
-func (p *Plane) onNodeProgram(tool Tool) (string, error) {
-	b, err := os.ReadFile(p.tools.Path(tool))
+func (p *Plane) copyToNode(program string) (string, error) {
+	tool := filepath.Base(program)
+	b, err := os.ReadFile(program) //nolint:gosec // The path of a tool.
 	if err != nil {
 		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
-	to := p.nodeFile("bin/" + string(tool))
+	to := p.nodeFile("bin/" + tool)
 	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
 		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
 	if err := os.WriteFile(to, b, 0o700); err != nil { //nolint:gosec // A program has to be executable.
 		return "", fmt.Errorf("cannot copy %s to the node: %w", tool, err)
 	}
-	return nodeMountPoint + "/bin/" + string(tool), nil
+	return nodeMountPoint + "/bin/" + tool, nil
 }

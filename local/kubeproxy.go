@@ -25,7 +25,7 @@ func (p *Plane) startKubeProxy(ctx context.Context) error {
 	if err := p.nodeKubeconfig("kube-proxy", "system:kube-proxy"); err != nil {
 		return err
 	}
-	program, err := p.onNodeProgram(KubeProxy)
+	program, err := p.copyToNode(p.tools.Path(KubeProxy))
 	if err != nil {
 		return err
 	}

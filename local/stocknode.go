@@ -67,7 +67,7 @@ func (p *Plane) startKubeRouter(ctx context.Context) error {
 	if err := p.nodeKubeconfig(name, "steading-local:"+name); err != nil {
 		return err
 	}
-	program, err := p.onNodeProgram(toolchain.KubeRouter)
+	program, err := p.copyToNode(p.tools.Path(toolchain.KubeRouter))
 	if err != nil {
 		return err
 	}

@@ -30,8 +30,8 @@ const (
 	// FindsVolumes is a pod that has detected that its image declares VOLUMEs that the pod does not mount. provider-runtime replaces the
 	// pod.
 	FindsVolumes State = "FindsVolumes"
-	// Unprepared is a pod that was started without its init containers (a quick start), and failed. provider-runtime replaces it with a pod
-	// that has init containers.
+	// Unprepared is a pod that was started without its init containers (a quick start) or with a mounted agent, and failed.
+	// provider-runtime replaces it with a pod that has all init containers.
 	Unprepared State = "Unprepared"
 	// Retrying is a pod with a container that has just exited with an error, or waits for an unusual reason.
 	Retrying State = "Retrying"

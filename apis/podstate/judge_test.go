@@ -44,6 +44,11 @@ func TestJudge(t *testing.T) {
 	preparing := func(message string) corev1.ContainerStatus {
 		return corev1.ContainerStatus{Name: "prepare", State: waiting(crashLoop), LastTerminationState: exited(1, message)}
 	}
+	mounted := func(now corev1.ContainerState) *corev1.Pod {
+		return with(podWith(corev1.ContainerStatus{Name: "prepare", State: now}), annotated(AnnotationMountsAgent))
+	}
+	denied, full := exited(255, ""), exited(1, "no space")
+	denied.Terminated.Reason, full.Terminated.Reason = "Error", "Error"
 	for name, tc := range map[string]struct {
 		pod     *corev1.Pod
 		want    State
@@ -74,6 +79,10 @@ func TestJudge(t *testing.T) {
 		"FullDisk":       {pod: podWith(preparing("no space\n")), want: Crashing, problem: "it keeps crashing: exit code 1: no space"},
 		"QuickEmptied":   {pod: with(podWith(service(waiting(crashLoop), exited(1, "unprepared"))), quick), want: Unprepared},
 		"QuickNoDigest":  {pod: with(podWith(service(waiting("ImagePullBackOff"), never)), quick), want: Unprepared},
+		"MountFails":     {pod: mounted(waiting("CreateContainerError")), want: Unprepared},
+		"MountIsNoexec":  {pod: mounted(denied), want: Unprepared},
+		"MountFullDisk":  {pod: mounted(full), want: Retrying},
+		"MountOwnCrash":  {pod: with(podWith(crashing), annotated(AnnotationMountsAgent)), want: Crashing},
 		"QuickOwnCrash":  {pod: with(podWith(crashing), quick), want: Crashing},
 	} {
 		v := Judge(tc.pod)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 )
@@ -16,6 +17,12 @@ const AnnotationReport = "steading.dev/report"
 
 // IsQuick reports whether a pod was started without its init containers.
 func IsQuick(pod *corev1.Pod) bool { return pod.Annotations[AnnotationReport] != "" }
+
+// AnnotationMountsAgent is set on a pod that mounts the agent's image instead of copying the agent in an init container.
+const AnnotationMountsAgent = "steading.dev/mounts-agent"
+
+// MountsAgent reports whether a pod or a pod template has [AnnotationMountsAgent].
+func MountsAgent(pod metav1.Object) bool { return pod.GetAnnotations()[AnnotationMountsAgent] != "" }
 
 // AnnotationWaits is set on a pod whose main container waits for its dependencies even in a full start.
 const AnnotationWaits = "steading.dev/waits"
@@ -50,6 +57,7 @@ var rules = []struct {
 }{
 	{Held, isHeld},
 	{Unprepared, isUnprepared},
+	{Unprepared, lacksMountedAgent},
 	{Completed, hasFinished},
 	{Crashing, func(_ *corev1.Pod, c corev1.ContainerStatus) bool { return finalFailure(c) != nil }},
 	{FindsVolumes, findsVolumes},
@@ -93,6 +101,20 @@ func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 		endedWith(c, func(t *corev1.ContainerStateTerminated) bool {
 			return t.Message == unpreparedMessage || slices.Contains(cannotRun, t.Reason)
 		})
+}
+
+// lacksMountedAgent reports whether the first container that runs a mounted agent has failed before the agent ran. The agent itself always
+// leaves a message.
+func lacksMountedAgent(pod *corev1.Pod, c corev1.ContainerStatus) bool {
+	if !MountsAgent(pod) || c.Name != prepareContainer {
+		return false
+	}
+	ended := c.State.Terminated
+	if waitsFor(c) == crashLoop {
+		ended = c.LastTerminationState.Terminated
+	}
+	return slices.Contains(pullReasons, waitsFor(c)) || cannotStart(c) ||
+		ended != nil && (slices.Contains(cannotRun, ended.Reason) || ended.Reason == "Error" && ended.Message == "")
 }
 
 // hasFinished reports whether the container's command has completed. After that, the container restarts once more and idles, and

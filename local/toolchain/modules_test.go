@@ -15,6 +15,7 @@ var unaligned = []string{
 	"argocd", "external-secrets", "function-patch-and-transform", "metrics-server", "provider-kubernetes", // Written for older Kubernetes libraries.
 	"argocd-newest", "crossplane-newest", // Built with a newer Go, so they share no compiled packages.
 	"gitea-runner",                            // Only make forge and its tests build it.
+	"containerd-newest",                       // Only make test-node-newest builds it.
 	"buildkit",                                // Needs a newer gRPC and containerd.
 	"kubernetes", "kubernetes-newest", "node", // Each release compiles only with its own libraries. make up downloads them where it can.
 	// Crossplane 2.4 and its CLI do not compile with the API types of 2.5.

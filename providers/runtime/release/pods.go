@@ -11,8 +11,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/imagemounts"
 	"github.com/steading-dev/steading/providers/runtime/legacychart"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -43,11 +45,22 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 	if err != nil {
 		return nil, err
 	}
+	in.ImageVolumes = sync.OnceValue(func() bool { return e.runsImageVolumes(ctx, p, in.Chart) })
 	var own []byte
 	if p.Values != nil {
 		own = p.Values.Raw
 	}
 	return legacychart.Values(in, features, own)
+}
+
+// runsImageVolumes reports whether the environment's pods can mount the agent's image.
+func (e *external) runsImageVolumes(ctx context.Context, p v1alpha1.ReleaseParameters, chart stackpods.Chart) bool {
+	trial := chart.ImageVolumeTrial()
+	deployer, err := e.cluster.deployer(ctx, p)
+	if err != nil || class.Pod(p.Class, &trial) != nil {
+		return false
+	}
+	return imagemounts.Cluster{Provider: e.client, Deployer: deployer, Namespace: p.Namespace}.Runs(ctx, trial)
 }
 
 func hasWritableMounts(w *v1alpha1.Workspace) bool {

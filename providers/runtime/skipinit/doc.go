@@ -6,5 +6,7 @@
 // of the init containers stay the same, a later pod need not repeat it. [Apply] then removes the init containers, pins the image to that
 // digest, and wraps the command in the agent, which waits for other services.
 //
+// Where the nodes support it, [MountAgent] saves a full start the init container that copies the agent.
+//
 // Code that cannot guarantee the state of the volumes calls [Undo]: a restore, a rollback, and a deployment after a failed quick start.
 package skipinit

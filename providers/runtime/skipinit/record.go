@@ -24,8 +24,8 @@ const (
 	annotationRecord = "steading.dev/prepared"
 )
 
-// AgentContainer is the name of the init container that only installs the agent. In a pod without it, [imagevolumes.Container] runs the
-// agent's image instead of the service's.
+// AgentContainer is the name of the init container that only installs the agent. In a pod that neither has it nor mounts the agent,
+// [imagevolumes.Container] runs the agent's image instead of the service's.
 const AgentContainer = "agent"
 
 // A Record describes the result of a full start.
@@ -53,6 +53,8 @@ type State struct {
 	// Running is the [AnnotationTemplate] of a Deployment that is not stopped. Quick is true if its pods use a quick start.
 	Running string
 	Quick   bool
+	// Mounted is true if the Deployment's pods use [MountAgent]. MountFailed is true if such a pod has failed to start.
+	Mounted, MountFailed bool
 	// Image holds the facts that the running Deployment was built from.
 	Image imageconfig.Facts
 }
@@ -63,14 +65,14 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	if d == nil {
 		return State{}
 	}
-	s := State{Quick: SkipsInitContainers(d)}
+	s := State{Quick: SkipsInitContainers(d), Mounted: podstate.MountsAgent(&d.Spec.Template), MountFailed: mountFailed(d, own)}
 	if ptr.Deref(d.Spec.Replicas, 1) > 0 {
 		s.Running = d.Annotations[AnnotationTemplate]
 		s.Image = imageconfig.Of(d.Annotations)
 	}
 	switch {
 	case slices.ContainsFunc(own, isUnprepared):
-		return State{}
+		return State{MountFailed: s.MountFailed}
 	case s.Quick || s.Running == "":
 		if json.Unmarshal([]byte(d.Annotations[annotationRecord]), &s.Record) != nil {
 			s.Record = nil
@@ -136,7 +138,7 @@ func recordOf(pod corev1.Pod, image imageconfig.Facts, claims map[string]types.U
 
 // preparesInImage reports whether the init containers that prepare the volumes run the main container's image.
 func preparesInImage(pod corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == AgentContainer })
+	return podstate.MountsAgent(&pod) || slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == AgentContainer })
 }
 
 func isUnprepared(pod corev1.Pod) bool { return podstate.Judge(&pod).State == podstate.Unprepared }

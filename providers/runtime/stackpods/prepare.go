@@ -8,7 +8,9 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // canPrepareInAgentImage reports whether a service's plan can run in the init container that installs the agent, which saves a container
@@ -27,6 +29,25 @@ func (p *pod) canPrepareInAgentImage() bool {
 		return false
 	default: // Hooks and the other init containers must not run before the check.
 		return len(p.PostStart)+len(p.PreStop)+len(p.link) == 0 && !p.extendsTrustStores()
+	}
+}
+
+// mountsAgent reports whether a full start with this template uses [skipinit.MountAgent]. A failed mount is detected in the container that
+// prepares the volumes, so the pod must have that container, and its image must be known to exist.
+func (p *pod) mountsAgent(template string) bool {
+	isPrepared := slices.ContainsFunc(p.spec.InitContainers, func(c corev1.Container) bool { return c.Name == imagevolumes.Container })
+	return isPrepared && skipinit.CopiesAgent(p.spec) && p.env.Starts[p.Name].MountsAgent(template, func() bool {
+		return p.facts.Digest != "" && p.env.ImageVolumes != nil && p.env.ImageVolumes()
+	})
+}
+
+// ImageVolumeTrial returns a minimal pod that mounts the agent's image.
+func (c Chart) ImageVolumeTrial() corev1.PodSpec {
+	container := builder{Input: Input{Chart: c}}.agentContainer(names.ServiceContainer, corev1.ResourceRequirements{})
+	container.VolumeMounts = []corev1.VolumeMount{agentMount()}
+	return corev1.PodSpec{
+		Containers: []corev1.Container{container}, AutomountServiceAccountToken: new(false),
+		Volumes: []corev1.Volume{{Name: agentVolume, VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: c.Agent}}}},
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
@@ -73,5 +74,68 @@ func TestARegistryThatBecomesReadableRestartsNoService(t *testing.T) {
 	c.in.Facts["db"] = known
 	if c.deploy(false); !reflect.DeepEqual(running, c.deployments["db"].Spec) {
 		t.Error("the pod is replaced")
+	}
+}
+
+// mountingCluster returns a cluster whose database has a volume, and a function that deploys and reports whether it mounts the agent.
+func mountingCluster(t *testing.T, supported *bool) (*cluster, func() bool) {
+	c := newCluster(t)
+	c.in.Workspace.Stack.Services[0].Mounts = []steading.Mount{{Path: "/data", Volume: "data"}}
+	c.in.ImageVolumes = func() bool { return *supported }
+	return c, func() bool {
+		c.deploy(false)
+		return podstate.MountsAgent(&c.deployments["db"].Spec.Template)
+	}
+}
+
+func TestAFullStartMountsTheAgentWhereItCan(t *testing.T) {
+	supported := true
+	c, deploy := mountingCluster(t, &supported)
+	if !deploy() {
+		t.Fatal("the first start copies the agent")
+	}
+	spec := c.deployments["db"].Spec.Template.Spec
+	hasImage := slices.ContainsFunc(spec.Volumes, func(v corev1.Volume) bool {
+		return v.Image != nil && v.Image.Reference == "agent:1" && v.EmptyDir == nil
+	})
+	if !hasImage || len(spec.InitContainers) != 1 {
+		t.Errorf("the volumes are %+v, and the init containers %+v", spec.Volumes, spec.InitContainers)
+	}
+	for _, container := range slices.Concat(spec.InitContainers, spec.Containers) {
+		want := corev1.VolumeMount{Name: agentVolume, MountPath: "/.steading/bin", SubPath: "usr/local/bin", ReadOnly: true}
+		if !slices.ContainsFunc(container.VolumeMounts, func(m corev1.VolumeMount) bool { return reflect.DeepEqual(m, want) }) {
+			t.Errorf("%s has the mounts %+v", container.Name, container.VolumeMounts)
+		}
+	}
+	c.deploy(true)
+	if quick := c.deploy(false); !strings.Contains(quick, "db") {
+		t.Errorf("the quick starts are %q", quick)
+	}
+}
+
+func TestAChangeOfTheNodesRestartsNoService(t *testing.T) {
+	for _, supported := range []bool{false, true} {
+		c, deploy := mountingCluster(t, &supported)
+		deploy()
+		running := c.deployments["db"].Spec
+		supported = !supported
+		if deploy(); !reflect.DeepEqual(running, c.deployments["db"].Spec) {
+			t.Errorf("the pod is replaced when the support becomes %t", supported)
+		}
+	}
+}
+
+func TestAFailedMountOfTheAgentIsNotRepeated(t *testing.T) {
+	supported := true
+	c, deploy := mountingCluster(t, &supported)
+	deploy()
+	c.noMounts = true
+	if deploy() {
+		t.Error("the next pod mounts the agent again")
+	}
+	c.noMounts = false
+	c.in.Workspace.Stack.Services[0].Mounts[0].Path = "/other"
+	if deploy() {
+		t.Error("a later full start mounts the agent again")
 	}
 }

@@ -49,6 +49,8 @@ type Input struct {
 	Restarts v1alpha1.Restarts
 	// Renewals are the values of [names.AnnotationRenewal], by container.
 	Renewals map[string]string
+	// ImageVolumes reports whether pods can mount an image. It is called only for a new pod with a full start, and may be nil.
+	ImageVolumes func() bool
 	// ChooseInit replaces [imageconfig.Facts.InitFor] for the chart of an earlier release. It is nil for the current chart.
 	ChooseInit func(imageconfig.Facts, steading.Service) imageconfig.Init
 	// DelayIdle delays the readiness of a runtime that only idles like that of any other, as with charts before 0.11.0.

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
@@ -171,6 +172,8 @@ type cluster struct {
 	// report is the termination message of the preparing init containers. trouble changes the status of the database's main container.
 	report, ran string
 	trouble     func(*corev1.ContainerStatus)
+	// noMounts makes the node fail to mount the agent's image.
+	noMounts bool
 }
 
 func (c *cluster) pods(name string) []corev1.Pod {
@@ -185,6 +188,8 @@ func (c *cluster) pods(name string) []corev1.Pod {
 			status.ImageID = container.Image
 		}
 		switch {
+		case container.Name == "prepare" && c.noMounts && podstate.MountsAgent(&pod):
+			status.State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CreateContainerError"}}
 		case container.Name == "prepare", container.Name == "services":
 			status.State.Terminated.Message = c.report
 		case name == "db" && container.Name == "service" && c.trouble != nil:

@@ -41,7 +41,10 @@ func (p *pod) workload() Workload {
 		start.Record.Annotate(d.Annotations)
 	case !p.stopped() && p.fullStartReason() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
 		p.shorten(&d, *start.Record)
+	case !p.stopped() && p.mountsAgent(template):
+		skipinit.MountAgent(&d.Spec.Template)
 	}
+	start.KeepMountFailure(d.Annotations)
 	w := Workload{Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: p.secret, Settings: p.data}
 	if !p.IsRuntime() {
 		w.Service = p.Name

@@ -6,6 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -30,6 +34,11 @@ func testSetUp(t *testing.T) {
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	if log, err := kubectlIn(t, e, "logs", deployment(e)).Output(); !strings.Contains(string(log), "installed 42") {
 		t.Errorf("the log is %q: %v", log, err)
+	}
+	first := runtimePod(t, e.Status.Namespace)
+	node := harness.Get(t, suite, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: first.Spec.NodeName}}).Status.NodeInfo
+	if mounts := podstate.MountsAgent(&first.ObjectMeta); mounts == strings.HasPrefix(node.ContainerRuntimeVersion, "containerd://1.") {
+		t.Errorf("with %s, the first pod mounts the agent: %t", node.ContainerRuntimeVersion, mounts)
 	}
 	stopAndStart(t, e)
 	wantOutput(t, e, "cat runs /data/user", "once each each 1000")
