@@ -147,7 +147,7 @@ func (k *kubernetesRun) change(ctx context.Context) error {
 	return k.save()
 }
 
-// agent times the MCP tool create_environment, for an image without a command.
+// agent times the MCP tool create_environment, for an image without a command. The baseline has a volume, as every environment has a home.
 func (k *kubernetesRun) agent(ctx context.Context) error {
 	line := fmt.Sprintf("mcp -n %s --max-environments %d", names.TenantNamespace(stackTenant), maxKubernetesRounds)
 	agent, err := connectAgent(ctx, &mcp.CommandTransport{Command: k.plugin.command(ctx, k.Plane.Dir(), line)})
@@ -157,7 +157,7 @@ func (k *kubernetesRun) agent(ctx context.Context) error {
 	defer agent.Close() //nolint:errcheck // The measurement is complete.
 	var times pair
 	for range k.rounds {
-		other, err := k.startAlone(ctx, withKubectl, shape{Count: 1})
+		other, err := k.startAlone(ctx, withKubectl, shape{Count: 1, Volumes: true})
 		if err != nil {
 			return err
 		}

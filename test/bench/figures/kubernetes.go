@@ -38,7 +38,7 @@ var waitRows = []WaitRow{
 	{wait: Change, What: "`up` after a change of one service", Baseline: plainDeployments, goal: 0.8, Headline: true},
 	{wait: UncheckedChange, What: "that change without health checks", Baseline: plainDeployments, goal: 1.2, Headline: true},
 	{wait: ChangeWithVariables, What: "a change with an `env_file` of 100 variables", Baseline: "no `env_file`", goal: 1.2},
-	{wait: AgentCreation, What: "a coding agent's `create_environment`", Baseline: "a plain Deployment", goal: 2.5},
+	{wait: AgentCreation, What: "a coding agent's `create_environment`", Baseline: "a plain Deployment with a volume", goal: 2.5},
 	{wait: CloneFromBackup, What: "`clone --from` with 50 MiB", Baseline: "plain Deployments and `cp -a`", goal: 1.4},
 	{wait: CopyIn, What: "`cp` of 3,000 files into a service", Baseline: "tar through `kubectl exec`", goal: 2},
 	{wait: CopyOut, What: "`cp` of those files back", Baseline: "tar", goal: 2},
