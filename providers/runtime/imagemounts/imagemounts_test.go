@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,13 +22,13 @@ func node(name, os, kubelet, runtime string) client.Object {
 
 func TestWhichClustersMountImages(t *testing.T) {
 	k3s := node("k3s", "linux", "v1.35.3+k3s1", "containerd://2.2.2-k3s1")
-	rejects := func(message string) func(*corev1.Pod) error {
-		return func(*corev1.Pod) error { return errors.New(message) }
+	rejects := func(message string) func(*corev1.PodSpec) error {
+		return func(*corev1.PodSpec) error { return errors.New(message) }
 	}
 	for name, tc := range map[string]struct {
 		nodes  []client.Object
 		pod    corev1.PodSpec
-		admits func(*corev1.Pod) error
+		admits func(*corev1.PodSpec) error
 		want   bool
 	}{
 		"k3s":                 {nodes: []client.Object{k3s}, want: true},
@@ -40,14 +41,14 @@ func TestWhichClustersMountImages(t *testing.T) {
 		"a sandbox":           {nodes: []client.Object{k3s}, pod: corev1.PodSpec{RuntimeClassName: new("gvisor")}},
 		"a user namespace":    {nodes: []client.Object{k3s}, pod: corev1.PodSpec{HostUsers: new(false)}},
 		"a policy":            {nodes: []client.Object{k3s}, admits: rejects("the volume type image is not allowed")},
-		"a disabled feature":  {nodes: []client.Object{k3s}, admits: func(p *corev1.Pod) error { p.Spec.Volumes[0].Image = nil; return nil }},
+		"a disabled feature":  {nodes: []client.Object{k3s}, admits: func(p *corev1.PodSpec) error { p.Volumes[0].Image = nil; return nil }},
 	} {
 		create := func(_ context.Context, _ client.WithWatch, obj client.Object, options ...client.CreateOption) error {
 			if len((&client.CreateOptions{}).ApplyOptions(options).DryRun) == 0 {
-				t.Errorf("%s: the pod is really created", name)
+				t.Errorf("%s: the Deployment is really created", name)
 			}
-			if pod, ok := obj.(*corev1.Pod); ok && tc.admits != nil {
-				return tc.admits(pod)
+			if d, ok := obj.(*appsv1.Deployment); ok && tc.admits != nil {
+				return tc.admits(&d.Spec.Template.Spec)
 			}
 			return nil
 		}

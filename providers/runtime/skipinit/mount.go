@@ -12,12 +12,16 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
-// annotationMountFailed is set on a Deployment once one of its pods could not start with [MountAgent].
-const annotationMountFailed = "steading.dev/agent-mount-failed"
+// annotationMount on a Deployment is mountUsed while its pods use [MountAgent], and mountFailed once such a pod could not start.
+const (
+	annotationMount = "steading.dev/agent-mount"
+	mountUsed       = "used"
+	mountFailed     = "failed"
+)
 
 // MountAgent replaces the init container that copies the agent with a mount of the agent's image. The pod must have that container.
-func MountAgent(t *corev1.PodTemplateSpec) {
-	pod := &t.Spec
+func MountAgent(d *appsv1.Deployment) {
+	pod := &d.Spec.Template.Spec
 	at := slices.IndexFunc(pod.InitContainers, isAgentContainer)
 	image, volume := pod.InitContainers[at].Image, pod.InitContainers[at].VolumeMounts[0].Name
 	pod.InitContainers = slices.Delete(pod.InitContainers, at, at+1)
@@ -33,8 +37,12 @@ func MountAgent(t *corev1.PodTemplateSpec) {
 			}
 		}
 	}
-	t.Annotations[podstate.AnnotationMountsAgent] = "true"
+	d.Annotations[annotationMount] = mountUsed
+	d.Spec.Template.Annotations[podstate.AnnotationMountsAgent] = "true"
 }
+
+// HasMountedAgent reports whether a Deployment's pods use [MountAgent]. It does not read their template.
+func HasMountedAgent(d *appsv1.Deployment) bool { return d.Annotations[annotationMount] == mountUsed }
 
 // CopiesAgent reports whether a pod has an init container that only copies the agent.
 func CopiesAgent(pod corev1.PodSpec) bool {
@@ -55,12 +63,12 @@ func (s State) MountsAgent(template string, supported func() bool) bool {
 // KeepMountFailure records a failed mount in the annotations of the next Deployment, so that no later start repeats it.
 func (s State) KeepMountFailure(annotations map[string]string) {
 	if s.MountFailed {
-		annotations[annotationMountFailed] = "true"
+		annotations[annotationMount] = mountFailed
 	}
 }
 
-func mountFailed(d *appsv1.Deployment, own []corev1.Pod) bool {
-	return d.Annotations[annotationMountFailed] != "" || slices.ContainsFunc(own, func(pod corev1.Pod) bool {
+func hasFailedMount(d *appsv1.Deployment, own []corev1.Pod) bool {
+	return d.Annotations[annotationMount] == mountFailed || slices.ContainsFunc(own, func(pod corev1.Pod) bool {
 		return podstate.MountsAgent(&pod) && isUnprepared(pod)
 	})
 }

@@ -65,7 +65,7 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	if d == nil {
 		return State{}
 	}
-	s := State{Quick: SkipsInitContainers(d), Mounted: podstate.MountsAgent(&d.Spec.Template), MountFailed: mountFailed(d, own)}
+	s := State{Quick: SkipsInitContainers(d), Mounted: HasMountedAgent(d), MountFailed: hasFailedMount(d, own)}
 	if ptr.Deref(d.Spec.Replicas, 1) > 0 {
 		s.Running = d.Annotations[AnnotationTemplate]
 		s.Image = imageconfig.Of(d.Annotations)

@@ -42,7 +42,7 @@ func (p *pod) workload() Workload {
 	case !p.stopped() && p.fullStartReason() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
 		p.shorten(&d, *start.Record)
 	case !p.stopped() && p.mountsAgent(template):
-		skipinit.MountAgent(&d.Spec.Template)
+		skipinit.MountAgent(&d)
 	}
 	start.KeepMountFailure(d.Annotations)
 	w := Workload{Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: p.secret, Settings: p.data}

@@ -100,7 +100,7 @@ func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (
 		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts()), FullStarts: w.fullStarts()}, nil
 	}
 	for _, find := range []func(string, time.Time) (Progress, bool){
-		w.heldPods, w.rejectedPods, w.failedQuickStarts, w.unmountedVolumes, w.awaitedExpansion, w.failedServices, w.failedPods,
+		w.heldPods, w.rejectedMounts, w.rejectedPods, w.failedQuickStarts, w.unmountedVolumes, w.awaitedExpansion, w.failedServices, w.failedPods,
 		w.previousPods, w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline, w.startingServices,
 	} {
 		if r, found := find(waiting, now); found {

@@ -12,6 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 var now = fixture.Now
@@ -69,6 +70,10 @@ func TestRolloutStatus(t *testing.T) {
 			reason: "nor was this one", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "10", appsv1.ReplicaSetCondition{Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "pods is forbidden: violates PodSecurity"})}},
 			want: Progress{Failing: true, Reason: steading.ReasonDeployFailed, Message: "pods is forbidden: violates PodSecurity"},
 		},
+		"RejectedImageVolume": {
+			reason: "the next deployment copies the agent", w: Workloads{deployments: []appsv1.Deployment{mountingAgent()}, replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "10", appsv1.ReplicaSetCondition{Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Message: "the volume type image is not allowed"})}},
+			want: Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"},
+		},
 		"Unschedulable": {
 			reason: "said soon, a failure only after a while", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.Unschedulable(10*time.Minute))}},
 			want: Progress{Reason: steading.ReasonUnschedulable, Message: "waiting up to 20m, since the pod cannot be scheduled: 0/1 nodes are available: 1 Insufficient cpu.", Recheck: 10 * time.Minute},
@@ -118,4 +123,12 @@ func TestTheWaitForANodeIsNotInTheProgressDeadline(t *testing.T) {
 			t.Errorf("%s after it got a node: %+v, %v", after, r, err)
 		}
 	}
+}
+
+func mountingAgent() appsv1.Deployment {
+	d := fixture.Deployment()
+	d.Annotations, d.Spec.Template.Annotations = map[string]string{}, map[string]string{}
+	d.Spec.Template.Spec.InitContainers = []corev1.Container{{Name: skipinit.AgentContainer, VolumeMounts: []corev1.VolumeMount{{Name: "agent"}}}}
+	skipinit.MountAgent(&d)
+	return d
 }

@@ -5,12 +5,14 @@ import (
 	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/quotaerror"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
@@ -24,7 +26,25 @@ func ServiceOf(c steading.Container) string {
 
 // StartOf returns a container's quick-start state. The workloads must have been read uncached.
 func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) skipinit.State {
-	return skipinit.Observe(w.deploymentOf(ServiceOf(c)), w.upcomingOf(ServiceOf(c)), claims)
+	d := w.deploymentOf(ServiceOf(c))
+	if d != nil && w.isMountRejected(*d) {
+		return skipinit.State{MountFailed: true}
+	}
+	return skipinit.Observe(d, w.upcomingOf(ServiceOf(c)), claims)
+}
+
+// isMountRejected reports whether admission rejects the pods of a Deployment that mounts the agent. A policy that checks only pods may
+// forbid image volumes.
+func (w Workloads) isMountRejected(d appsv1.Deployment) bool {
+	rs := w.newestOf(&d)
+	return skipinit.HasMountedAgent(&d) && rs != nil && slices.ContainsFunc(rs.Status.Conditions, func(c appsv1.ReplicaSetCondition) bool {
+		return c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && !quotaerror.Any(c.Message)
+	})
+}
+
+// rejectedMounts requests another deployment, which copies the agent, if a pod that mounts it is rejected.
+func (w Workloads) rejectedMounts(waiting string, _ time.Time) (Progress, bool) {
+	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: waiting}, slices.ContainsFunc(w.deployments, w.isMountRejected)
 }
 
 // fullStarts lists the containers that cannot use a quick start, sorted by name.
