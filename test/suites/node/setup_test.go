@@ -36,7 +36,7 @@ func testSetUp(t *testing.T) {
 		t.Errorf("the log is %q: %v", log, err)
 	}
 	first := runtimePod(t, e.Status.Namespace)
-	node := harness.Get(t, suite, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: first.Spec.NodeName}}).Status.NodeInfo
+	node := harness.Get(t, &suite, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: first.Spec.NodeName}}).Status.NodeInfo
 	if mounts := podstate.MountsAgent(&first.ObjectMeta); mounts == strings.HasPrefix(node.ContainerRuntimeVersion, "containerd://1.") {
 		t.Errorf("with %s, the first pod mounts the agent: %t", node.ContainerRuntimeVersion, mounts)
 	}
