@@ -82,7 +82,7 @@ const networkConfig = `{
 // containerdCommand returns the command that runs Debian's containerd, unless the directory of [toolchain.KubernetesVariable] has one.
 func (p *Plane) containerdCommand() ([]string, error) {
 	dir := os.Getenv(toolchain.KubernetesVariable)
-	if _, err := os.Stat(filepath.Join(dir, "containerd")); dir == "" || err != nil {
+	if _, err := os.Stat(filepath.Join(dir, "containerd")); dir == "" || err != nil { //nolint:gosec // The user chooses this directory.
 		return []string{"/usr/bin/containerd"}, nil //nolint:nilerr // The directory need not have containerd.
 	}
 	_, noShim := p.copyToNode(filepath.Join(dir, "containerd-shim-runc-v2"))
