@@ -29,6 +29,9 @@ func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment)
 	default:
 		r.events(ctx, eventsIn(e))
 		r.pods(ctx, e)
+		if r.depth == progressOnly {
+			return
+		}
 		for _, q := range list[corev1.ResourceQuota](ctx, r, quotaIn(e)) {
 			r.Quota = namespaceQuota(q.Status)
 		}

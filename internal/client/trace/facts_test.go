@@ -53,7 +53,7 @@ func TestFactsShowGitNetworkRulesAndRestoredImages(t *testing.T) {
 		if err := json.Unmarshal([]byte(tc.text), tc.claim); err != nil {
 			t.Fatal(err)
 		}
-		got := fmt.Sprint(read(t.Context(), client.For(&rest.Config{Host: server.URL}, ""), tc.claim, withComposite).Facts)
+		got := fmt.Sprint(read(t.Context(), client.For(&rest.Config{Host: server.URL}, ""), tc.claim, fullChain).Facts)
 		for _, want := range tc.want {
 			if !strings.Contains(got, want) {
 				t.Errorf("%q is missing from %s", want, got)

@@ -18,31 +18,32 @@ import (
 type chainBuilder struct {
 	Chain
 	caller *client.Client
+	depth  depth
 }
 
 // Read returns the chain of a claim. It records read errors in the chain's Notes, and returns an error only when ctx is done.
 func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, error) {
 	ctx, cache := client.WithCache(ctx)
 	defer cache.Close()
-	return &read(ctx, c, claim, withComposite).Chain, ctx.Err()
+	return &read(ctx, c, claim, fullChain).Chain, ctx.Err()
 }
 
 // A depth selects the parts of a chain that are read.
 type depth int
 
 const (
-	// withComposite includes the composite and its managed resources, if the caller may read them.
-	withComposite depth = iota
-	// withoutComposite gives the chain that a user of a tenant sees.
-	withoutComposite
+	// fullChain includes everything that the caller may read.
+	fullChain depth = iota
+	// progressOnly omits what a progress line does not need: the composite with its managed resources, the claim's events and the quota.
+	progressOnly
 )
 
 // read builds a chain. ctx must have a [client.Cache].
 func read(ctx context.Context, c *client.Client, claim client.Claim, d depth) *chainBuilder {
-	c.Prefetch(ctx, sourcesOf(claim)...)
+	c.Prefetch(ctx, sourcesOf(claim, d)...)
 	chain, conditions := newChain(claim)
-	r := &chainBuilder{Chain: chain, caller: c}
-	if d == withComposite {
+	r := &chainBuilder{Chain: chain, caller: c, depth: d}
+	if d == fullChain {
 		r.Root.Parts = r.composites(ctx)
 	}
 	if len(r.Root.Parts) == 0 {
@@ -61,7 +62,9 @@ func read(ctx context.Context, c *client.Client, claim client.Claim, d depth) *c
 	case *steading.Tenant:
 		r.tenantFacts(claim)
 	}
-	r.events(ctx, eventsOf(claim))
+	if d == fullChain {
+		r.events(ctx, eventsOf(claim))
+	}
 	r.explain(conditions)
 	return r
 }
@@ -93,7 +96,7 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 	return follow(ctx, c, ref, time.Time{}, show)
 }
 
-// follow implements [Follow]. Until the time slowAt, it reads an environment's composite only if something has failed.
+// follow implements [Follow]. Until the time slowAt, it reads only the progress of an environment that has not failed.
 func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.Time, show func(*Chain) (done bool)) error {
 	claimCtx, claimCache := client.WithCache(ctx)
 	defer claimCache.Close()
@@ -111,10 +114,10 @@ func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.T
 			return err
 		}
 		poll := permissions.update(claim)
-		d := withComposite
+		d := fullChain
 		var slow <-chan time.Time
 		if _, ok := claim.(*steading.Environment); ok && time.Now().Before(slowAt) && Explain(claim).State != Broken {
-			d, slow = withoutComposite, time.After(time.Until(slowAt))
+			d, slow = progressOnly, time.After(time.Until(slowAt))
 		}
 		r := read(partsCtx, c, claim, d)
 		r.Behind = behind
@@ -147,12 +150,11 @@ func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.T
 // maxOutage is how long [Until] retries. It is longer than a restart of the API server.
 const maxOutage = time.Minute
 
-// usualWait is how long most changes take. The composite only explains a wait, and reading it costs ten requests while the API server is
-// busy with the change.
+// usualWait is how long most changes take. A complete chain costs twice as many requests, while the API server is busy with the change.
 const usualWait = 5 * time.Second
 
-// Until is like [Follow], but retries for up to maxOutage after errors that may be transient. The chain of an environment includes its
-// composite only after a failure, or after usualWait.
+// Until is like [Follow], but retries for up to maxOutage after errors that may be transient. The chain of an environment is
+// complete only after a failure, or after usualWait.
 func Until(ctx context.Context, c *client.Client, ref client.Ref, done func(*Chain) bool) error {
 	slowAt := time.Now().Add(usualWait)
 	var failingSince time.Time

@@ -7,14 +7,19 @@ import (
 )
 
 // sourcesOf returns the lists of a chain that do not depend on each other, and can therefore be read concurrently.
-func sourcesOf(claim client.Claim) []client.Ref {
-	refs := []client.Ref{eventsOf(claim)}
+func sourcesOf(claim client.Claim, d depth) (refs []client.Ref) {
+	if d == fullChain {
+		refs = append(refs, compositeOf(claim), eventsOf(claim))
+	}
 	e, ok := claim.(*steading.Environment)
 	if !ok {
 		return refs
 	}
 	if ownsNamespace(e) && e.Status.Context.Name == steading.PlatformContext {
-		refs = append(refs, eventsIn(e), podsIn(e), quotaIn(e))
+		refs = append(refs, eventsIn(e), podsIn(e))
+		if d == fullChain {
+			refs = append(refs, quotaIn(e))
+		}
 	}
 	return append(refs, exportsOf(e))
 }
