@@ -28,7 +28,10 @@ const digest = "find . -type f | sort | xargs md5sum | md5sum"
 
 func (k *kubernetesRun) parts() map[string]func(context.Context) error {
 	return map[string]func(context.Context) error{
-		"change": k.change, "first": k.firstAndDelete, "agent": k.agent, "cp": k.copyFiles, "distant": k.distant, "clone": k.clone,
+		"first": k.firstAndDelete, "agent": k.agent, "cp": k.copyFiles, "distant": k.distant, "clone": k.clone,
+		"change": func(ctx context.Context) error {
+			return k.changes(ctx, figures.Change, k.newStack(withSteading, chainOfThree), k.newStack(withKubectl, chainOfThree))
+		},
 		"unchecked": func(ctx context.Context) error {
 			unchecked := shape{Count: 3, Chained: true, Volumes: true}
 			return k.changes(ctx, figures.UncheckedChange, k.newStack(withSteading, unchecked), k.newStack(withKubectl, unchecked))
@@ -126,25 +129,6 @@ func (k *kubernetesRun) changes(ctx context.Context, row figures.Wait, ours, bas
 		times = pair{append(times.ours, took), append(times.baseline, other)}
 	}
 	return k.record(row, pair{times.ours[1:], times.baseline[1:]})
-}
-
-// change also counts the requests of one more change.
-func (k *kubernetesRun) change(ctx context.Context) error {
-	ours := k.newStack(withSteading, chainOfThree)
-	if err := k.changes(ctx, figures.Change, ours, k.newStack(withKubectl, chainOfThree)); err != nil {
-		return err
-	}
-	if err := ours.writeNext(); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
-	defer cancel()
-	var total load
-	if _, err := k.cost(ctx, &total, func() error { return ours.apply(ctx) }); err != nil {
-		return err
-	}
-	k.measured.Cost = total.report("a single change", 1)
-	return k.save()
 }
 
 // agent times the MCP tool create_environment, for an image without a command. The baseline has a volume, as every environment has a home.

@@ -9,7 +9,7 @@ const (
 	goalChangeFactor   = 1.5
 	goalTenthFactor    = 1.2
 	goalCloneFactor    = 2.0
-	goalChangeRequests = 250
+	goalChangeRequests = 215
 	goalDistantAdded   = 1.0 // seconds
 )
 

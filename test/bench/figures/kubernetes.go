@@ -26,10 +26,7 @@ const (
 	DistantLogs         Wait = "distantLogs"
 )
 
-const (
-	goalKubernetesRequests = 215
-	plainDeployments       = "plain Deployments"
-)
+const plainDeployments = "plain Deployments"
 
 var waitRows = []WaitRow{
 	{wait: ChainOfThree, What: "first `up` of a chain of three services", Baseline: plainDeployments, goal: 1.1, Headline: true},
@@ -54,8 +51,6 @@ type Kubernetes struct {
 	CompilerFlags string `json:"compilerFlags,omitempty"`
 	// Waits holds the rows that were measured.
 	Waits map[Wait]Medians `json:"waits"`
-	// Cost is the cost of one change on a quiet API server.
-	Cost *Load `json:"cost,omitempty"`
 }
 
 // Medians holds the median times of an operation and of its baseline, in seconds.
@@ -128,9 +123,6 @@ func (k *Kubernetes) goals(t *strings.Builder) {
 	}
 	for _, w := range k.Rows() {
 		w.write(t)
-	}
-	if k.Cost != nil {
-		row(t, "requests for one change of a chain", fmt.Sprintf("<= %d", goalKubernetesRequests), k.Cost.ByClient(), k.Cost.AllRequests() <= goalKubernetesRequests)
 	}
 }
 

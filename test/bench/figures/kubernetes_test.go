@@ -17,14 +17,12 @@ func TestComparisonWithKubernetesIsShownOnceMeasured(t *testing.T) {
 	without := all()
 	k := r.OfKubernetes(r.Circumstances, "-N")
 	k.Waits[UncheckedChange] = Medians{Rounds: 3, Platform: 2.6, Outside: 2}
-	k.Cost = &Load{Requests: map[string]float64{"Helm": 215}}
 	with := all()
 	for text, times := range map[string]int{
 		"| that change without health checks | 2.6 s | 2.0 s for plain Deployments |": 2,
 		"| <= 1.2 times | 1.30 (2.60 s against 2.00 s) | **missed** |":                1,
-		"| <= 215 | 215: Helm 215 | met |":                                            1,
-		"| `kubernetes` | 3 |":                                                        1,
-		"`-N`":                                                                        2,
+		"| `kubernetes` | 3 |": 1,
+		"`-N`":                 2,
 	} {
 		if strings.Count(with, text) != times || strings.Contains(without, text) {
 			t.Errorf("want %q %d times, and only with its figures, got:\n%s", text, times, with)

@@ -60,7 +60,7 @@ func TestCostsAndComparisonsAreShownOnceMeasured(t *testing.T) {
 	for _, text := range []string{
 		"| <= 1.1 times | 1.05 (2.10 s against 2.00 s) | met |",
 		"| <= 1.05 times | 1.10 (8.80 s against 8.00 s) | **missed** |",
-		"| <= 250 | 251: crossplane 200, Helm 51 | **missed** |",
+		"| <= 215 | 251: crossplane 200, Helm 51 | **missed** |",
 		"| <= 1 s more | 5.50 s against 5.00 s | met |",
 		"| a burst of 100 | 45.00 s | 60.00 s | 0.75 |",
 		"| memory of crossplane | 700 MiB |",
