@@ -78,6 +78,21 @@ func TestAFailedCopyHasThePhaseFailed(t *testing.T) {
 	}
 }
 
+func TestACopyIsNeitherPausedNorRunningUntilItStarts(t *testing.T) {
+	c := newFailedCopy(t)
+	c.reach(backupv1.Complete)
+	edit(t, c.in, release, func(r *runtimev1.Release) {
+		o := &r.Status.AtProvider
+		o.Paused, o.PausedBy = "paused for Origin acme-dev", &steading.Holder{Kind: backupv1.OriginKind, Name: "acme-dev"}
+		r.Status.SetConditions(xpv2.Available().WithObservedGeneration(r.Generation), xpv2.ReconcileSuccess().WithObservedGeneration(r.Generation))
+	})
+	c.run()
+	phase, _, _ := unstructured.NestedString(c.in.Composite.Object, "status", "phase")
+	if paused := condition(c.out, steading.ConditionPaused); phase != string(steading.EnvironmentProvisioning) || paused.Reason != "" {
+		t.Errorf("the phase is %q, with the condition %+v", phase, paused)
+	}
+}
+
 func (c *failedCopy) run() {
 	c.Helper()
 	var err error

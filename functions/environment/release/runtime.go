@@ -144,7 +144,7 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	switch state := existing.Status.AtProvider.State; {
 	case out.Children[observed.ChildRelease].Ready && !r.awaitsGrant():
 		return steading.EnvironmentRunning
-	case lastReportedDeployed(existing):
+	case lastReportedDeployed(existing), isPausedByOrigin(existing):
 		return steading.EnvironmentProvisioning
 	case state == runtimev1.ReleaseFailed:
 		return steading.EnvironmentFailed

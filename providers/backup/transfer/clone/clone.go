@@ -30,10 +30,6 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// awaitsVolumes is a status message that several steps share. Each new message changes the Environment's status, which costs Crossplane
-// three writes, so a step that takes only milliseconds has no message of its own.
-const awaitsVolumes = "waiting for the environment's volumes"
-
 // A clone holds the state of a restore into a new environment, during one reconcile.
 type clone struct {
 	*reconciliation.Run
@@ -141,7 +137,7 @@ func (c clone) accept(ctx context.Context) error {
 	if seed.Newer != "" {
 		c.Status.Note("the newer backup %s was skipped, since no user requested it, and the seed sets spec.backup.files", seed.Newer)
 	}
-	c.Status.Message = awaitsVolumes
+	c.Status.Message = restoring
 	return nil
 }
 
@@ -168,7 +164,7 @@ func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 	}
 	unready := slices.ContainsFunc(releases.Items, func(r runtimev1.Release) bool { return !framework.IsReady(&r) })
 	if unready || c.Runtime.Spec.ForProvider.Identity != id || len(releases.Items) != 1+len(c.Claim.Spec.Components) {
-		c.Status.Wait(awaitsVolumes)
+		c.Status.Wait(restoring)
 		return nil
 	}
 	if err := c.checkChange(ctx); err != nil {

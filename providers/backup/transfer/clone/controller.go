@@ -5,8 +5,6 @@ package clone
 import (
 	"cmp"
 	"context"
-	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -91,28 +89,18 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	reopen(mg)
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
 	c := clone{Run: e.platform.Start(mg, v1alpha1.OriginKind, mg.Spec.ForProvider.Claim, p), origin: mg}
-	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(ctx, c.step(ctx)) }))
+	again := c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(ctx, c.step(ctx)) })
 	switch p.Phase {
 	case v1alpha1.Complete:
 		framework.MarkReady(mg)
 	case v1alpha1.Failed:
 		framework.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
 	default:
-		// Each status change runs the composition function. If only the byte and second counters have changed, update the status after
-		// 10 seconds at first, and twice a minute once the restore has run for a minute.
-		if counting(*before, *p) && p.PausedSeconds-before.PausedSeconds < min(max(10, before.PausedSeconds/2), 30) {
-			*p = *before
-		}
+		again = min(again, cmp.Or(limitProgress(before, p, c.Status.Now), again))
 		framework.MarkNotReady(mg, cmp.Or(p.Reason, steading.ReasonRestoring), p.Message)
 	}
+	e.RequeueAfter(again)
 	return nil
-}
-
-// counting reports whether a restore is in progress and still on the same job, so that only its counters have changed.
-func counting(before, now v1alpha1.Progress) bool {
-	sameJob := strings.Split(before.Message, ":")[0] == strings.Split(now.Message, ":")[0]
-	return before.PausedSeconds > 0 && before.Task == now.Task && now.Task != "" && sameJob &&
-		slices.EqualFunc(before.Stores, now.Stores, func(a, b v1alpha1.StoreProgress) bool { return a.State == b.State })
 }
 
 // Delete does nothing, because the data is deleted with the environment.
