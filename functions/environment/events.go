@@ -37,7 +37,8 @@ func (c *composition) phaseEvent(now steading.EnvironmentStatus) (compose.Event,
 		if release.IsRecovering(e.Release) {
 			return compose.Event{Reason: "Recovering", Message: "a container has exited or is no longer ready; waiting for it to become ready again"}, true
 		}
-		return compose.Event{Reason: "Provisioning", Message: "deploying version " + c.releases().Version()}, true
+		// A change of a deployed environment is reported only by its result, because each event costs Crossplane four requests.
+		return compose.Event{Reason: "Provisioning", Message: "deploying version " + c.releases().Version()}, e.Status.Phase != steading.EnvironmentRunning
 	case steading.EnvironmentRunning:
 		if now.Power == steading.PowerStopped && e.Tenant().WhileStopped == steading.StoppedGiveBack {
 			return compose.Event{Reason: "Stopped", Message: "scaled to zero; the environment's CPU and memory no longer count against the quota"}, true

@@ -503,14 +503,18 @@ func TestTheStatusReportsWhetherTheLastRefusalWasTemporary(t *testing.T) {
 }
 
 func TestARestartByTheKubeletIsNotReportedAsADeployment(t *testing.T) {
-	for revision, event := range map[int64]string{1: "Recovering", 2: "Provisioning"} {
+	for revision, want := range map[int64][]string{1: {"Recovering"}, 2: nil} {
 		l := provisioned(t)
 		edit(t, l.in, release, func(r *runtimev1.Release) {
 			r.Status.AtProvider.State, r.Status.AtProvider.Revision = runtimev1.ReleaseRollingOut, revision
 			r.SetConditions(compose.False(xpv2.TypeReady, steading.ReasonRollingOut, "starting service web").WithObservedGeneration(r.Generation))
 		})
-		if events := l.run().wantEvent(event).out.Events; len(events) != 1 {
-			t.Errorf("revision %d: got the events %+v, want only %s", revision, events, event)
+		var got []string
+		for _, event := range l.run().out.Events {
+			got = append(got, event.Reason)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("revision %d: got the events %q, want %q", revision, got, want)
 		}
 	}
 }

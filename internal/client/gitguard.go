@@ -59,7 +59,7 @@ func (c *Client) guardDelete(ctx context.Context, ref Ref) error {
 }
 
 // patchManaged patches a claim that git manages, unless package gitops rejects the change. It warns if git will undo the change.
-func (c *Client) patchManaged(ctx context.Context, ref Ref, claim *managedClaim, patch any) error {
+func (c *Client) patchManaged(ctx context.Context, ref Ref, claim *managedClaim, patch, result any) error {
 	before, after, err := claim.patchedWith(patch)
 	if err != nil {
 		return fmt.Errorf("cannot compare the change with the claim %s: %w", ref.Name, err)
@@ -68,7 +68,7 @@ func (c *Client) patchManaged(ctx context.Context, ref Ref, claim *managedClaim,
 		return fmt.Errorf("cannot change %s: %w", ref.Name, err)
 	}
 	ref.fieldManager = gitops.FieldManager(claim, before, after)
-	if err := c.do(ctx, http.MethodPatch, ref, patch, nil); err != nil {
+	if err := c.do(ctx, http.MethodPatch, ref, patch, result); err != nil {
 		return err
 	}
 	warn(ctx, gitops.Warning(claim, before, after))

@@ -98,15 +98,20 @@ func (c *Client) Replace(ctx context.Context, ref Ref, object any) error {
 
 // Patch sends a JSON merge patch. For a claim that git manages, it applies the rules of package gitops, except in a dry run.
 func (c *Client) Patch(ctx context.Context, ref Ref, patch any) error {
+	return c.PatchInto(ctx, ref, patch, nil)
+}
+
+// PatchInto is like [Client.Patch], and decodes the patched object into result, unless that is nil.
+func (c *Client) PatchInto(ctx context.Context, ref Ref, patch, result any) error {
 	if !ref.DryRun {
 		switch claim, err := c.managedByGit(ctx, ref); {
 		case err != nil:
 			return err
 		case claim != nil:
-			return c.patchManaged(ctx, ref, claim, patch)
+			return c.patchManaged(ctx, ref, claim, patch, result)
 		}
 	}
-	return c.do(ctx, http.MethodPatch, ref, patch, nil)
+	return c.do(ctx, http.MethodPatch, ref, patch, result)
 }
 
 // Delete deletes one object. It is not an error if the object does not exist. It rejects a claim that git manages.

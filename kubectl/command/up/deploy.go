@@ -7,6 +7,7 @@ import (
 	"time"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -23,10 +24,17 @@ type deployment struct {
 	applyenv.Writer
 	*deployPlan
 	secrets composeSecrets
-	sender  *sender
+	// keepsSecrets is true if the Secrets already hold exactly the values of the stack.
+	keepsSecrets bool
+	sender       *sender
 	// began is the time after the Secrets were written. written is true once the claim has been written, even if a later step fails.
 	began   time.Time
 	written bool
+}
+
+// writesOnlyClaim reports whether a rejected claim would leave nothing behind: no Secret, no files and no stopped service.
+func (d *deployment) writesOnlyClaim() bool {
+	return d.keepsSecrets && d.sender.folder == nil && d.selection == nil
 }
 
 func (d *deployment) execute(ctx context.Context) error {
@@ -115,11 +123,12 @@ func (d *deployment) write(ctx context.Context, dryRun bool) (verb string, _ err
 	}
 	ref := client.RefOf(e)
 	ref.DryRun = dryRun
-	if err := d.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
+	var now metav1.PartialObjectMetadata
+	if err := d.Caller.PatchInto(ctx, ref, json.RawMessage(patch), &now); err != nil || dryRun {
 		return "", err
 	}
 	// Report "unchanged" if the generation is the same. The patch may only have removed default values, which the API server restores.
-	if now, err := client.Get[steading.Environment](ctx, d.Caller, ref); err == nil && now.Generation == stored.Generation {
+	if now.Generation == stored.Generation {
 		return "unchanged", nil
 	}
 	return "configured", nil

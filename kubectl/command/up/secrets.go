@@ -52,6 +52,12 @@ func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bo
 	return stored, err
 }
 
+// secretsAreCurrent reports whether the stored data of the services' Secret is all that a stack needs, so that no value has to be added or
+// pruned.
+func secretsAreCurrent(stack *compose.Stack, stored map[string][]byte) bool {
+	return len(stack.RuntimeSecret) == 0 && maps.EqualFunc(stack.Secret, stored, bytes.Equal)
+}
+
 // checkComplete prevents a member from replacing the Secret with one that is missing the values of services that this up leaves unchanged.
 func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.Stack) error {
 	if s.prefix == "" || len(stack.Secret) == 0 {

@@ -129,7 +129,9 @@ func (op *operation) run(ctx context.Context, p *project.Project) error {
 	if op.DryRun == client.DryRunClient {
 		return op.showManifest(planned)
 	}
-	return op.deploy(ctx, pl, &deployment{Writer: op.Writer, deployPlan: planned, secrets: secrets, sender: op.sender})
+	return op.deploy(ctx, pl, &deployment{
+		Writer: op.Writer, deployPlan: planned, secrets: secrets, keepsSecrets: secretsAreCurrent(planned.stack, pl.storedSecret), sender: op.sender,
+	})
 }
 
 // keepImages gives the planner the current images of the services that are not built again.
@@ -232,8 +234,10 @@ func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) err
 	if err := d.start(); err != nil {
 		return err
 	}
-	if _, err := d.write(ctx, true); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
-		return err
+	if op.IsDryRun() || op.Guard != nil || !d.writesOnlyClaim() {
+		if _, err := d.write(ctx, true); err != nil { // Validate first, so that an invalid claim leaves nothing behind.
+			return err
+		}
 	}
 	if op.DryRun == client.DryRunServer {
 		return d.showVerdict(ctx)
@@ -257,8 +261,10 @@ func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) err
 	if err != nil {
 		return err
 	}
-	if err := d.secrets.prune(ctx, func() bool { return r.isFinal(ctx) }); err != nil {
-		terminal.Say(op.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
+	if !d.keepsSecrets {
+		if err := d.secrets.prune(ctx, func() bool { return r.isFinal(ctx) }); err != nil {
+			terminal.Say(op.Err, "Warning: cannot remove old values from the Secret: "+err.Error())
+		}
 	}
 	if op.mode == modeRun {
 		return nil

@@ -102,7 +102,7 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 	if p.Workspace == nil {
 		return in, nil
 	}
-	w, err := rollout.Read(ctx, e.client, p, p.Power)
+	w, err := rollout.ReadContainers(ctx, e.client, p)
 	if err != nil {
 		return in, err
 	}
@@ -158,7 +158,7 @@ func (e *external) quickPods(ctx context.Context, p v1alpha1.ReleaseParameters) 
 	if p.Workspace == nil {
 		return all, nil
 	}
-	w, err := rollout.Read(ctx, e.client, p, p.Power)
+	w, err := rollout.ReadContainers(ctx, e.client, p)
 	for _, c := range p.Workspace.Containers() {
 		if s := w.StartOf(c, nil); s.Quick && s.Running != "" {
 			all[rollout.ServiceOf(c)] = s.Running

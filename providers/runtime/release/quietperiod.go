@@ -66,7 +66,7 @@ func (e *external) starting(ctx context.Context, mg *v1alpha1.Release, s observa
 	case left <= 0 && !showsStartingServices(mg):
 		return 0
 	}
-	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power)
+	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power, 0)
 	if err != nil || w.MissingPods() || len(w.ObsoletePods()) > 0 {
 		return 0
 	}

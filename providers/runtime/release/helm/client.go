@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -28,6 +29,8 @@ type Client struct {
 	live live
 	// failures records transient request failures. May be nil.
 	failures *failureRecorder
+	// recordSecrets holds the Secrets in which cfg stores the records. May be nil.
+	recordSecrets corev1client.SecretInterface
 	// rereads caches the API responses during an upgrade.
 	rereads *readCache
 	// prefetch is nil for a component.

@@ -44,14 +44,16 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	kc.Namespace = p.Namespace
 	// Detach the context, because hooks may run past its deadline. Each request has a timeout of its own.
 	ctx = context.WithoutCancel(ctx)
+	records := key.Secrets(cs.CoreV1(), p.Namespace)
 	c := New(p, r, t.Mapper, &action.Configuration{
 		RESTClientGetter: g,
-		Releases:         recordsIn(key.Secrets(cs.CoreV1(), p.Namespace)),
+		Releases:         recordsIn(records),
 		Capabilities:     caps,
 		Log:              func(string, ...any) {},
 	})
 	c.rest, c.cluster = cfg, cs
 	c.live, c.failures = liveIn(ctx, objects, t.Mapper), w
+	c.recordSecrets = records
 	c.rereads = memory
 	if c.component == "" {
 		c.prefetch = prefetchIn(ctx, objects, t.Mapper, p.Namespace)

@@ -40,6 +40,7 @@ type Circumstances struct {
 
 // Deploy installs or upgrades the release, after repairing any interrupted operation.
 func (c *Client) Deploy(ctx context.Context, d Deployment) error {
+	defer c.cacheRecords()()
 	from, err := c.origin()
 	if err != nil {
 		return err

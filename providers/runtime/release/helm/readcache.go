@@ -17,8 +17,7 @@ import (
 // maxCachedBytes is the maximum total size in bytes of the responses that one upgrade caches. Further responses are not cached.
 const maxCachedBytes = 4 << 20
 
-// readCache caches the responses to an upgrade's repeated reads. Helm reads each object three times in a row, and lists its records five
-// times before it writes one.
+// readCache caches the responses to an upgrade's repeated reads. Helm reads each object three times in a row.
 type readCache struct {
 	mu sync.Mutex
 	// answers is nil outside of an upgrade.
@@ -30,10 +29,7 @@ type readCache struct {
 }
 
 // A read identifies a GET request.
-type read struct {
-	path, query, format string
-	list                bool
-}
+type read struct{ path, query, format string }
 
 type cachedResponse struct {
 	header http.Header
@@ -75,7 +71,7 @@ func (r *readCache) lookup(key read) (_ *cachedResponse, keeps bool) {
 	if earlier, ok := r.answers[key]; ok {
 		return &earlier, false
 	}
-	return nil, r.answers != nil && r.size < maxCachedBytes && !r.written[key.path] && (!key.list || len(r.written) == 0)
+	return nil, r.answers != nil && r.size < maxCachedBytes && !r.written[key.path]
 }
 
 func (r *readCache) keep(key read, a cachedResponse) {
@@ -107,19 +103,20 @@ func (r *readCache) keepItems(list read, query url.Values, body []byte) {
 	}
 }
 
-// acceptsLists reports whether a list would be cached: an upgrade is running, and has not written anything yet.
+// acceptsLists reports whether an upgrade is running and has not written anything yet, so that the items of a list would be cached.
 func (r *readCache) acceptsLists() bool {
-	_, keeps := r.lookup(read{list: true})
-	return keeps
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.answers != nil && len(r.written) == 0
 }
 
-// wrote invalidates the responses that a write may have changed: the object, and all lists.
+// wrote invalidates the responses for an object that was written.
 func (r *readCache) wrote(path string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.answers != nil {
 		r.written[path] = true
-		maps.DeleteFunc(r.answers, func(key read, _ cachedResponse) bool { return key.list || key.path == path })
+		maps.DeleteFunc(r.answers, func(key read, _ cachedResponse) bool { return key.path == path })
 	}
 }
 
@@ -135,7 +132,11 @@ func (t cachingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return t.next.RoundTrip(req)
 	}
 	format, _, _ := strings.Cut(req.Header.Get("Accept"), ",")
-	key := read{path: req.URL.Path, query: req.URL.RawQuery, format: format, list: req.URL.Query().Has("labelSelector")}
+	key := read{path: req.URL.Path, query: req.URL.RawQuery, format: format}
+	selector := req.URL.Query().Get("labelSelector")
+	if selector != "" && selector != runtimeObjects {
+		return t.next.RoundTrip(req)
+	}
 	earlier, keeps := t.rereads.lookup(key)
 	if earlier != nil {
 		return &http.Response{StatusCode: http.StatusOK, Header: earlier.header.Clone(), Body: io.NopCloser(bytes.NewReader(earlier.body)), Request: req}, nil
@@ -149,7 +150,7 @@ func (t cachingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	if req.URL.Query().Get("labelSelector") == runtimeObjects {
+	if selector == runtimeObjects {
 		t.rereads.keepItems(key, req.URL.Query(), body)
 	} else {
 		t.rereads.keep(key, cachedResponse{header: res.Header.Clone(), body: body})

@@ -65,9 +65,9 @@ func TestAListOfTheRuntimesObjectsAnswersTheirReads(t *testing.T) {
 func TestAnUpgradeReadsEachObjectOnce(t *testing.T) {
 	const list = "GET /secrets?labelSelector=owner"
 	for name, tc := range map[string]struct{ steps, want string }{
-		"Repeated":     {"GET /a,GET /b,GET /a," + list + "," + list, "1 2 1 3 3"},
+		"Repeated":     {"GET /a,GET /b,GET /a", "1 2 1"},
 		"Written":      {"GET /a,GET /b,DELETE /a,GET /a,GET /a,GET /b", "1 2 3 4 5 2"},
-		"ListsEnd":     {list + ",POST /secrets," + list + "," + list, "1 2 3 4"},
+		"Lists":        {list + "," + list, "1 2"},
 		"NotFound":     {"GET /missing,GET /missing", "1 2"},
 		"Outdated":     {"GET /a,outdated,GET /a,GET /a", "1 2 2"},
 		"AfterUpgrade": {"GET /a,forget,GET /a,GET /a", "1 2 3"},

@@ -13,6 +13,7 @@ import (
 // Rollback redeploys an earlier revision's objects and removes those of later attempts. It is implemented as an upgrade, so that the
 // same checks apply and the record can name the failed request.
 func (c *Client) Rollback(to int64, labels map[string]string, description string) error {
+	defer c.cacheRecords()()
 	if _, err := c.repaired(); err != nil {
 		return err
 	}

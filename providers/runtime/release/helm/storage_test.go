@@ -55,7 +55,8 @@ var hugeManifest = `"manifest": "{apiVersion: v1, kind: ConfigMap, a: [` + strin
 func signedClient() (*Client, *fake.Clientset) {
 	c, _ := newClient()
 	cs := fake.NewClientset()
-	c.cfg.Releases = recordsIn(testKey.Secrets(cs.CoreV1(), c.namespace))
+	c.recordSecrets = testKey.Secrets(cs.CoreV1(), c.namespace)
+	c.cfg.Releases = recordsIn(c.recordSecrets)
 	return c, cs
 }
 

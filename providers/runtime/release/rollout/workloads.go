@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,30 +46,22 @@ type Workloads struct {
 	NoNode string
 }
 
-// Read lists a release's workloads. It also lists their pods, but only if the rollout is unfinished, the release is being stopped, or the
-// release has a workspace.
-func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, power steading.Power) (Workloads, error) {
+// Read lists the workloads of a release, which is known to have at least the expected number. It also lists their pods, but only if the
+// rollout is unfinished, the release is being stopped, or the release has a workspace.
+func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, power steading.Power, expected int) (Workloads, error) {
 	var (
 		deployments  appsv1.DeploymentList
 		statefulSets appsv1.StatefulSetList
 		replicaSets  appsv1.ReplicaSetList
 		pods         corev1.PodList
 	)
-	if err := List(ctx, r, p, &deployments, &statefulSets); err != nil {
+	if err := List(ctx, r, p, &deployments); err != nil {
 		return Workloads{}, err
 	}
-	w := Workloads{services: p.Workspace.GetStack().Services}
-	if p.Restarts != nil {
-		w.stopped = p.Restarts.Stopped
-	}
-	if p.Workspace != nil && p.Workspace.Runtime != nil {
-		w.runtime = p.Workspace.Runtime.Container().Service
-		w.check = w.runtime.Check()
-		w.setup = setupTime(w.runtime)
-	}
-	for _, d := range deployments.Items {
-		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
-			w.deployments = append(w.deployments, d)
+	w := newWorkloads(p, deployments.Items)
+	if p.Component != nil || len(w.deployments) < expected { // Only a custom runtime chart can have StatefulSets.
+		if err := List(ctx, r, p, &statefulSets); err != nil {
+			return Workloads{}, err
 		}
 	}
 	for _, s := range statefulSets.Items {
@@ -82,18 +75,60 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	if err := List(ctx, r, p, &replicaSets, &pods); err != nil {
 		return Workloads{}, err
 	}
-	for i := range replicaSets.Items {
-		if rs := &replicaSets.Items[i]; controllerOf(rs, w.deployments) != nil {
+	return w.withPods(p, replicaSets.Items, pods.Items), nil
+}
+
+// ReadContainers lists the Deployments and pods of a workspace's containers concurrently. The pods may therefore be older than the status
+// of the Deployments, so the result cannot show that a rollout has finished.
+func ReadContainers(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters) (Workloads, error) {
+	var (
+		deployments appsv1.DeploymentList
+		replicaSets appsv1.ReplicaSetList
+		pods        corev1.PodList
+		reads       errgroup.Group
+	)
+	for _, l := range []client.ObjectList{&deployments, &replicaSets, &pods} {
+		reads.Go(func() error { return List(ctx, r, p, l) })
+	}
+	if err := reads.Wait(); err != nil {
+		return Workloads{}, err
+	}
+	return newWorkloads(p, deployments.Items).withPods(p, replicaSets.Items, pods.Items), nil
+}
+
+// newWorkloads returns the Workloads with those of an environment's Deployments that belong to a release.
+func newWorkloads(p v1alpha1.ReleaseParameters, deployments []appsv1.Deployment) Workloads {
+	w := Workloads{services: p.Workspace.GetStack().Services}
+	if p.Restarts != nil {
+		w.stopped = p.Restarts.Stopped
+	}
+	if p.Workspace != nil && p.Workspace.Runtime != nil {
+		w.runtime = p.Workspace.Runtime.Container().Service
+		w.check = w.runtime.Check()
+		w.setup = setupTime(w.runtime)
+	}
+	for _, d := range deployments {
+		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
+			w.deployments = append(w.deployments, d)
+		}
+	}
+	return w
+}
+
+// withPods adds those of an environment's ReplicaSets and pods that belong to the workloads.
+func (w Workloads) withPods(p v1alpha1.ReleaseParameters, replicaSets []appsv1.ReplicaSet, pods []corev1.Pod) Workloads {
+	for i := range replicaSets {
+		if rs := &replicaSets[i]; controllerOf(rs, w.deployments) != nil {
 			w.replicaSets = append(w.replicaSets, *rs)
 		}
 	}
-	for i := range pods.Items {
-		if pod := &pods.Items[i]; w.owns(pod) || detached(pod, p) {
+	for i := range pods {
+		if pod := &pods[i]; w.owns(pod) || detached(pod, p) {
 			w.pods = append(w.pods, *pod)
 		}
 	}
 	slices.SortFunc(w.pods, func(a, b corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
-	return w, nil
+	return w
 }
 
 // List fills the lists with the objects of a Release's environment.
