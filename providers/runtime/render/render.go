@@ -65,15 +65,16 @@ type Rendered struct {
 
 // Unstructured returns copies of the objects, which the caller may modify.
 func (r *Rendered) Unstructured() ([]*unstructured.Unstructured, error) {
-	return decodeAll(r.Objects)
+	return Decode(r.Objects)
 }
 
 // UnstructuredHooks returns copies of the hooks, which the caller may modify.
 func (r *Rendered) UnstructuredHooks() ([]*unstructured.Unstructured, error) {
-	return decodeAll(r.Hooks)
+	return Decode(r.Hooks)
 }
 
-func decodeAll(all []json.RawMessage) ([]*unstructured.Unstructured, error) {
+// Decode decodes objects from JSON.
+func Decode(all []json.RawMessage) ([]*unstructured.Unstructured, error) {
 	objs := make([]*unstructured.Unstructured, len(all))
 	for i, raw := range all {
 		objs[i] = &unstructured.Unstructured{}

@@ -26,7 +26,7 @@ const maxLeftOut = 64 << 10
 type leftOut struct {
 	InitContainers []corev1.Container `json:"initContainers"`
 	// Main is the pod's first container. Undo does not restore its resources, because the environment's class adds to them after this copy
-	// is made.
+	// is made, nor its name and variables, which a quick start does not change.
 	Main corev1.Container `json:"main"`
 }
 
@@ -40,13 +40,20 @@ type Settings struct {
 	// StartupProbe or ReadinessProbe signals the end of the wait for other services. Neither is used if the container has a startup probe,
 	// and the container's own readiness probe takes precedence.
 	StartupProbe, ReadinessProbe *corev1.Probe
+	// HasManyVariables keeps the variables out of the annotation, where they would double the size of the Deployment.
+	HasManyVariables bool
 }
 
 // Apply configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
 // [Undo].
 func Apply(d *appsv1.Deployment, s Settings) {
 	pod := &d.Spec.Template.Spec
-	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // Kubernetes types always encode.
+	saved := leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}
+	if s.HasManyVariables {
+		saved.Main.Env = nil
+		saved.Main.Name = "" // After a rollback to v0.10.0, the API server then rejects the container that has no variables.
+	}
+	full, _ := json.Marshal(saved) //nolint:errchkjson // Kubernetes types always encode.
 	if len(full) > maxLeftOut {
 		return
 	}
@@ -99,6 +106,8 @@ func Undo(d *appsv1.Deployment) (changed bool) {
 		return changed
 	}
 	pod := &d.Spec.Template.Spec
+	full.Main.Name = pod.Containers[0].Name
+	full.Main.Env = pod.Containers[0].Env
 	full.Main.Resources = pod.Containers[0].Resources
 	pod.InitContainers = full.InitContainers
 	pod.Containers[0] = full.Main

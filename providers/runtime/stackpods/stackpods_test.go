@@ -339,6 +339,7 @@ func TestAQuickPodStaysUntilItFails(t *testing.T) {
 
 func TestUndoRestoresTheFullPod(t *testing.T) {
 	c := newCluster(t)
+	c.in.Settings = map[string]Settings{"db": {Env: []steading.ServiceVariable{{Name: "GROUPED", Value: "a"}}}}
 	c.deploy(false)
 	full := map[string]*appsv1.Deployment{}
 	for name, d := range c.deployments {
@@ -346,6 +347,9 @@ func TestUndoRestoresTheFullPod(t *testing.T) {
 	}
 	c.deploy(true)
 	c.deploy(false)
+	if saved := c.deployments["db"].Annotations["steading.dev/left-out"]; saved == "" || strings.Contains(saved, "GROUPED") {
+		t.Errorf("want a saved pod without the grouped variables, got %q", saved)
+	}
 	for name, d := range c.deployments {
 		if !skipinit.Undo(d) || skipinit.Undo(d) {
 			t.Errorf("%s: want a change at the first call alone", name)

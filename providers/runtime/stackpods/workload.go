@@ -172,6 +172,7 @@ func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	}
 	short := skipinit.Settings{
 		Record: r, HomeVolume: homeVolume, Command: slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), line),
+		HasManyVariables: p.settings.Env != nil,
 	}
 	switch {
 	case len(start.Wait) == 0, p.Ready != nil, p.Once:

@@ -12,8 +12,6 @@ import (
 	helmrelease "helm.sh/helm/v3/pkg/release"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
 // A workload is a rendered object with a pod template.
@@ -28,7 +26,7 @@ type workload struct {
 // Neither adaptation restarts a pod. A workload that keeps its pods also keeps the adaptations in Helm's record, whatever the cluster or
 // the provider's version would decide now.
 func (c *Client) adapt(ctx context.Context, r *review, d Deployment, from origin) error {
-	all, err := workloadsOf(r, from.succeeded)
+	all, err := c.workloadsOf(r, from.succeeded)
 	if err != nil {
 		return err
 	}
@@ -51,10 +49,10 @@ func (c *Client) adapt(ctx context.Context, r *review, d Deployment, from origin
 }
 
 // workloadsOf returns the reviewed objects and hooks that have a pod template. The revision "deployed" may be nil.
-func workloadsOf(r *review, deployed *helmrelease.Release) (all []workload, _ error) {
+func (c *Client) workloadsOf(r *review, deployed *helmrelease.Release) (all []workload, _ error) {
 	before := map[string]*unstructured.Unstructured{}
 	if deployed != nil {
-		objs, err := render.Objects([]byte(deployed.Manifest))
+		objs, err := c.manifests.objects(deployed.Manifest)
 		if err != nil {
 			return nil, errors.Wrapf(err, "cannot read the manifest of revision %d of Helm release %s", deployed.Version, deployed.Name)
 		}

@@ -33,6 +33,8 @@ type Client struct {
 	recordSecrets corev1client.SecretInterface
 	// rereads caches the API responses during an upgrade.
 	rereads *readCache
+	// manifests holds the manifests that have been parsed.
+	manifests manifestCache
 	// prefetch is nil for a component.
 	prefetch prefetch
 	// beforeUpdate is set by [Client.BeforeUpdate].
@@ -60,7 +62,7 @@ type Client struct {
 // for a real cluster.
 func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
 	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil } //nolint:nilnil // Nil means not found.
-	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &readCache{}, stamp: stampOf(p, m)}
+	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &readCache{}, manifests: manifestCache{}, stamp: stampOf(p, m)}
 }
 
 // BeforeUpdate registers a function that an upgrade calls before it changes any object. Helm has already written its record at that point,

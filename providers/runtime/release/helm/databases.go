@@ -11,7 +11,6 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/databases"
-	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
@@ -37,7 +36,7 @@ func (c *Client) guardDatabases(ctx context.Context, guard DatabaseGuard, from o
 			return errors.Wrapf(err, "cannot read revision %d of Helm release %s", guard.Revision, c.name)
 		}
 	}
-	before, err := render.Objects([]byte(working.Manifest))
+	before, err := c.manifests.objects(working.Manifest)
 	if err != nil {
 		return errors.Wrapf(err, "cannot read the manifest of revision %d of Helm release %s", working.Version, c.name)
 	}

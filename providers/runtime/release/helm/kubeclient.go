@@ -33,7 +33,15 @@ func (kubeClient) IsReachable() error { return nil }
 
 // Build disables client-side validation and leaves it to the API server. Otherwise Helm would download the cluster's schemas for hooks.
 func (c kubeClient) Build(r io.Reader, _ bool) (kube.ResourceList, error) {
-	return c.Client.Build(r, false)
+	text, err := io.ReadAll(r)
+	if err != nil {
+		return nil, err
+	}
+	objs, err := c.helm.manifests.asJSON(string(text))
+	if err != nil {
+		return nil, err
+	}
+	return c.Client.Build(objs, false)
 }
 
 // hookIn returns the hook object if l consists of a single hook, and nil otherwise.

@@ -13,7 +13,6 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
-	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
 // A live is a function that returns the cluster's copy of a rendered object, or nil.
@@ -72,7 +71,7 @@ func (c *Client) owns(obj *unstructured.Unstructured) (bool, error) {
 // release that failed still lists the object. Helm checks ownership only for objects that the record does not list, so it would later
 // modify or delete the other release's object.
 func (c *Client) disown(r *helmrelease.Release) error {
-	objs, err := render.Objects([]byte(r.Manifest))
+	objs, err := c.manifests.objects(r.Manifest)
 	if err != nil {
 		return errors.Wrapf(err, "cannot read the manifest of Helm release %s", c.name)
 	}

@@ -58,6 +58,9 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	if err != nil {
 		return prepared{}, err
 	}
+	if err := c.manifests.add(string(m), passed.objects); err != nil {
+		return prepared{}, err
+	}
 	l := maps.Clone(d.Labels)
 	l[LabelWorkloads] = strconv.Itoa(len(workloadKind.FindAll(m, -1)))
 	l[labelLeftOut] = cmp.Or(strings.Join(passed.leftOut, "."), Unset)
