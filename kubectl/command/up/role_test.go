@@ -26,7 +26,7 @@ func TestOwnersFirstUpSendsNoMembershipRequest(t *testing.T) {
 		out, code := plugintest.Execute(t.Context(), t, line+" -n tenant-acme --wait=false --server "+server.URL)
 		server.Close()
 		slices.Sort(asked)
-		const want = "GET shop, GET shop.compose, POST environments, POST environments, POST selfsubjectreviews"
+		const want = "GET shop, GET shop.compose, POST environments, POST selfsubjectreviews"
 		if got := strings.Join(asked, ", "); code != 0 || got != want {
 			t.Errorf("%s sends %s, want %s:\n%s", line, got, want, out)
 		}
