@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -40,14 +41,14 @@ func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSec
 
 // fit sets the names of the stack's Secrets, and adds revisions to their keys. A member's keys get no revisions, because computing them
 // requires reading the stored Secret, which a member may not do. fit returns the stored data if it has read it.
-func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) (stored map[string][]byte, _ error) {
+func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, offline bool) (stored map[string][]byte, _ error) {
 	stack.PrefixSecrets(s.prefix)
-	if dryRun || s.prefix != "" {
+	if offline || s.prefix != "" {
 		return stored, nil
 	}
 	stored, err := s.read(ctx, names.ComposeSecret(s.of.Name))
 	if err == nil {
-		stack.VersionSecretKeys(stored)
+		stack.VersionSecretKeys(stored, time.Now())
 	}
 	return stored, err
 }

@@ -190,7 +190,7 @@ func (op *operation) prepare(ctx context.Context, pl *planner) (translation, err
 
 // plan reads the inputs that depend on the translation, which are the stored Secret and the exits of the pods, and returns the plan.
 func (op *operation) plan(ctx context.Context, pl *planner, t translation, secrets composeSecrets) (*deployPlan, error) {
-	storedSecret, err := secrets.fit(ctx, t.stack, op.IsDryRun())
+	storedSecret, err := secrets.fit(ctx, t.stack, op.DryRun == client.DryRunClient)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/compose-spec/compose-go/v2/schema"
 	"github.com/google/go-cmp/cmp"
@@ -473,7 +474,7 @@ func TestChangedValueGetsANewSecretKey(t *testing.T) {
 	edited := maps.Clone(shop)
 	edited[".env"] = "TAG=1\nNAME=another"
 	first, second, third := translate(t, shop), translate(t, edited), translate(t, edited)
-	second.VersionSecretKeys(first.Secret)
+	second.VersionSecretKeys(first.Secret, time.Now())
 	for i, service := range second.Spec.Services {
 		if changed := !cmp.Equal(service, first.Spec.Services[i]); changed != (service.Name == "web") {
 			t.Errorf("%s has changed: %t", service.Name, changed)
@@ -484,15 +485,23 @@ func TestChangedValueGetsANewSecretKey(t *testing.T) {
 			t.Errorf("%s is overwritten", key)
 		}
 	}
-	if third.VersionSecretKeys(second.Secret); !cmp.Equal(second.Spec, third.Spec) {
+	if third.VersionSecretKeys(second.Secret, time.Now()); !cmp.Equal(second.Spec, third.Spec) {
 		t.Errorf("without an edit:\n%s", cmp.Diff(second.Spec, third.Spec))
 	}
 }
 
 func TestAPrunedSecretKeyIsNotReusedForAnotherValue(t *testing.T) {
-	stored := map[string][]byte{"1.env.web.A": []byte("second"), "7.env.web.B": []byte("other")}
-	if got := versionedKey(stored, "env.web.A", []byte("third")); got != "2.env.web.A" {
-		t.Errorf("the third value has the key %s", got)
+	for want, stored := range map[string]map[string][]byte{
+		"100.env.web.A": nil, // The Secret was deleted.
+		"100.env.web.B": {"1.env.web.B": []byte("restored")},
+		"201.env.web.C": {"200.env.web.C": []byte("written with another clock")},
+	} {
+		s := NewStack("shop")
+		_, key, _ := strings.Cut(want, ".")
+		s.storeInSecret(key, []byte("new"))
+		if s.VersionSecretKeys(stored, time.Unix(100, 0)); s.Secret[want] == nil {
+			t.Errorf("got the keys %q, want %s", slices.Collect(maps.Keys(s.Secret)), want)
+		}
 	}
 }
 

@@ -51,7 +51,7 @@ func readFromClaim(s steading.Service) func(name string) bool {
 func (s *Stack) GroupVariables(services []string, stored map[string][]byte) {
 	for name, g := range s.Groups {
 		data := g.Encode()
-		from := s.storeInSecret(versionedKey(stored, names.ComposeGroupKey(name), data), data)
+		from := s.storeInSecret(s.versionedKey(stored, names.ComposeGroupKey(name), data), data)
 		i := slices.IndexFunc(s.Spec.Services, func(service steading.Service) bool { return service.Name == name })
 		if i >= 0 && slices.Contains(services, name) {
 			s.Spec.Services[i].Env = g.Replace(s.Spec.Services[i].Env, from)

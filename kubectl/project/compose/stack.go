@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -41,6 +42,8 @@ type Stack struct {
 	Dumps map[string]Dump
 
 	environment string
+	// revision is the lowest revision for a new key of Secret.
+	revision int
 }
 
 // NewStack returns an empty stack for an environment.
@@ -80,10 +83,13 @@ func (s *Stack) DropUnused(spec steading.EnvironmentSpec) {
 // VersionSecretKeys renames the keys in s.Secret so that none overwrites a different value in stored, the Secret's current data. A changed
 // value thus gets a new key, which changes the claim like any other edit. The affected services restart once, the CLI can wait for the
 // change, and a rollback still finds the old value.
-func (s *Stack) VersionSecretKeys(stored map[string][]byte) {
+//
+// A new key is numbered with the time. A counter would repeat after its keys were deleted, while the claims in backups still refer to them.
+func (s *Stack) VersionSecretKeys(stored map[string][]byte, now time.Time) {
+	s.revision = int(now.Unix())
 	renamed, secret := map[string]string{}, map[string][]byte{}
 	for key, value := range s.Secret {
-		renamed[key] = versionedKey(stored, key, value)
+		renamed[key] = s.versionedKey(stored, key, value)
 		secret[renamed[key]] = value
 	}
 	s.Secret = secret
@@ -92,11 +98,10 @@ func (s *Stack) VersionSecretKeys(stored map[string][]byte) {
 	}
 }
 
-// versionedKey returns the revision of key that already stores the value, or else the revision after the highest. It does not reuse the
-// lower revisions that have been pruned, because the claims in backups still refer to them.
-func versionedKey(stored map[string][]byte, key string, value []byte) string {
+// versionedKey returns the revision of key that already stores the value, or else a new revision.
+func (s *Stack) versionedKey(stored map[string][]byte, key string, value []byte) string {
 	var found string
-	var next int
+	next := s.revision
 	for candidate, data := range stored {
 		if !names.IsComposeRevision(candidate, key) {
 			continue
