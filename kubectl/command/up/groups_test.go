@@ -89,8 +89,10 @@ func TestManyVariablesShareOneEntry(t *testing.T) {
 	if len(values) != 21 || string(values["OWN"]) != "2" {
 		t.Errorf("app gets %q", values)
 	}
-	if _, exists := data["env.app.OWN"]; exists {
-		t.Error("the Secret also has a key for a grouped variable")
+	for key := range data {
+		if strings.HasSuffix(key, "env.app.OWN") {
+			t.Errorf("the Secret also has the key %s for a grouped variable", key)
+		}
 	}
 }
 
