@@ -236,7 +236,8 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		err error
 	)
 	for _, reader := range from {
-		if w, err = rollout.Read(ctx, reader, mg.Spec.ForProvider, power, last.Workloads); err != nil {
+		w, err = rollout.Read(ctx, reader, mg.Spec.ForProvider, power, last.Workloads)
+		if err != nil {
 			return nil, err
 		}
 		w.RecoverResults(e.resultReader(ctx, mg.Name))

@@ -17,7 +17,8 @@ type manifestCache map[string][]json.RawMessage
 func (c manifestCache) add(text string, objs []*unstructured.Unstructured) (err error) {
 	all := make([]json.RawMessage, len(objs))
 	for i, obj := range objs {
-		if all[i], err = obj.MarshalJSON(); err != nil {
+		all[i], err = obj.MarshalJSON()
+		if err != nil {
 			return err
 		}
 	}

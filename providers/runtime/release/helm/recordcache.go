@@ -33,7 +33,8 @@ func (c *Client) cacheRecords() (forget func()) {
 // Query returns the release's records. Helm selects either all of them, or those with one status.
 func (d *recordCache) Query(labels map[string]string) (_ []*helmrelease.Release, err error) {
 	if d.listed == nil {
-		if d.listed, err = d.Driver.Query(map[string]string{"name": d.release, "owner": "helm"}); err != nil {
+		d.listed, err = d.Driver.Query(map[string]string{"name": d.release, "owner": "helm"})
+		if err != nil {
 			return nil, err // Not wrapped, because Helm inspects the error.
 		}
 	}
