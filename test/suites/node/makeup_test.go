@@ -9,8 +9,8 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
-	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -77,19 +77,22 @@ func (c *commands) awaitSupervisor(ctx context.Context) error {
 
 // stop does what make down does, and expects that neither the folder nor a process is left.
 func (c *commands) stop() error {
-	var pids []int
+	var processes []*os.Process
 	for _, plane := range []*local.Plane{suite.Plane, suite.Edge} {
 		for _, name := range plane.Supervisor.Components() {
-			pids = append(pids, plane.Supervisor.Pid(name))
+			// A handle keeps referring to its process, whereas the kernel reuses IDs.
+			if p, err := os.FindProcess(plane.Supervisor.Pid(name)); err == nil && p.Pid > 0 {
+				processes = append(processes, p)
+			}
 		}
 	}
 	if _, err := c.run(context.Background(), "down"); err != nil {
 		return err
 	}
 	errs := []error{<-c.ended}
-	for _, pid := range pids {
-		if _, err := os.Stat("/proc/" + strconv.Itoa(pid)); err == nil {
-			errs = append(errs, fmt.Errorf("down has left process %d", pid))
+	for _, p := range processes {
+		if p.Signal(syscall.Signal(0)) == nil {
+			errs = append(errs, fmt.Errorf("down has left process %d", p.Pid))
 		}
 	}
 	if _, err := os.Stat(c.dir); err == nil {
