@@ -70,8 +70,6 @@ type external struct {
 	todo      []ensure.Change
 	waiting   bool
 	purging   bool
-	// wasApplied is true if an earlier reconcile has found the namespace up to date with the current spec.
-	wasApplied bool
 	// proxy is nil until the egress proxy has been observed. unusable describes a Secret whose credential the proxy does not get.
 	proxy    *egressproxy.State
 	unusable string
@@ -178,8 +176,6 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 		return framework.Unknown, err
 	}
 	e.pull = pull
-	counted := mg.Status.AtProvider.Quota
-	e.wasApplied = counted != nil && counted.Generation == mg.GetGeneration()
 	if e.todo, err = e.diff(ctx, p); err != nil {
 		return framework.Unknown, err
 	}
@@ -190,7 +186,7 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 		return framework.Differs, nil
 	}
 	from := e.cache
-	if !e.wasApplied {
+	if c := mg.Status.AtProvider.Quota; c == nil || c.Generation != mg.GetGeneration() {
 		// Bypass the cache: if spec.forProvider.caps changed and changed back, a stale cached quota would look current.
 		from = e.client
 	}
@@ -306,7 +302,7 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 	if len(p.Owners) == 0 {
 		gone = append(gone, ownersBinding(p))
 	}
-	if p.PullSecretRef == nil && !e.wasApplied { // Secrets are not cached, so do not look for it whenever a pod changes the quota's status.
+	if p.PullSecretRef == nil {
 		gone = append(gone, pullSecret(p, &corev1.Secret{}))
 	}
 	var todo []ensure.Change

@@ -228,7 +228,6 @@ func TestObjectsThatAreNoLongerConfiguredAreRemoved(t *testing.T) {
 	})
 	converge(t, w, b)
 	b.Spec.ForProvider.PullSecretRef, b.Spec.ForProvider.Owners = nil, nil
-	b.Generation++
 	converge(t, w, b)
 	for _, obj := range []client.Object{&corev1.Secret{ObjectMeta: at(names.PullSecret)}, &rbacv1.RoleBinding{ObjectMeta: at(names.Owners)}} {
 		if err := w.Get(context.Background(), client.ObjectKeyFromObject(obj), obj); client.IgnoreNotFound(err) != nil || err == nil {
