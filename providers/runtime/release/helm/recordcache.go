@@ -13,7 +13,7 @@ import (
 )
 
 // recordCache is a storage driver for the records of one release, which lists and decodes them once between two writes. An upgrade queries
-// them six times before it writes the first.
+// them five times before it writes the first.
 type recordCache struct {
 	driver.Driver
 	// secrets holds the records. It may be nil.
