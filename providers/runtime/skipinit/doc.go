@@ -2,9 +2,9 @@
 // is a full start, and one without them is a quick start.
 //
 // A full start inspects the image, populates the volumes, clones the repository, and copies the agent to the home volume. [Observe] creates
-// a [Record] of that work, which is stored on the Deployment while it is stopped. As long as the image's digest, the volumes and the work
-// of the init containers stay the same, a later pod need not repeat it. [Apply] then removes the init containers, pins the image to that
-// digest, and wraps the command in the agent, which waits for other services.
+// a [Record] of that work, which is stored on the Deployment while it is stopped. As long as the volumes, the work of the init containers
+// and the images that they run stay the same, a later pod need not repeat it. [Apply] then removes the init containers, pins the image to
+// its digest, and wraps the command in the agent, which waits for other services.
 //
 // Where the nodes support it, [MountAgent] saves a full start the init container that copies the agent.
 //

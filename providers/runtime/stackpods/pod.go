@@ -34,6 +34,8 @@ type pod struct {
 
 	// waits holds the conditions that the main container waits for in a full start. The init container waits for those in plan.
 	waits []service.Wait
+	// checkedMounts is set if no init container runs the service's image. The main container then checks that these paths cover its VOLUMEs.
+	checkedMounts *[]string
 
 	// spec is the pod spec for a full start. revision changes with the spec and with the settings.
 	spec     corev1.PodSpec
@@ -161,9 +163,8 @@ func (p *pod) completeService() {
 	}
 	p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	p.spec.Volumes = append(p.spec.Volumes, p.volumes...)
-	start := service.Start{Wait: p.waits}
 	if p.canPrepareInAgentImage() {
-		start.Kept = p.plan.Kept
+		p.checkedMounts = p.plan.Kept
 		p.plan.Kept = nil
 		p.spec.InitContainers = []corev1.Container{p.installAndPrepare()}
 	} else {
@@ -171,7 +172,7 @@ func (p *pod) completeService() {
 	}
 	main := p.main(names.ServiceContainer, p.Image)
 	main.VolumeMounts = append(slices.Clone(p.mounts), agentMount())
-	p.addStart(&main, start)
+	p.addStart(&main, service.Start{Wait: p.waits, Kept: p.checkedMounts})
 	if p.Once {
 		p.spec.InitContainers = append(p.spec.InitContainers, main)
 		main = p.env.agentContainer("completed", p.resources)

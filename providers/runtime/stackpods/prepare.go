@@ -2,6 +2,7 @@ package stackpods
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -30,6 +31,18 @@ func (p *pod) canPrepareInAgentImage() bool {
 	default: // Hooks and the other init containers must not run before the check.
 		return len(p.PostStart)+len(p.PreStop)+len(p.link) == 0 && !p.extendsTrustStores()
 	}
+}
+
+// startState returns the container's quick-start state. A preparation that has not run the service's image also serves a rebuilt image. That
+// image must be named by its digest, because only a full start shows which image the node has under a tag.
+func (p *pod) startState() skipinit.State {
+	s := p.env.Starts[p.Name]
+	if s.Record != nil && p.checkedMounts != nil && strings.Contains(p.Image, "@") {
+		record := *s.Record
+		record.Image = p.facts
+		s.Record = &record
+	}
+	return s
 }
 
 // mountsAgent reports whether a full start with this template uses [skipinit.MountAgent]. A failed mount is detected in the container that

@@ -77,6 +77,42 @@ func TestARegistryThatBecomesReadableRestartsNoService(t *testing.T) {
 	}
 }
 
+func TestARebuiltImageStartsQuicklyUnlessItFillsAVolume(t *testing.T) {
+	for name, tc := range map[string]struct {
+		mounts []steading.Mount
+		next   imageconfig.Facts
+		quick  bool
+	}{
+		"a digest":     {next: imageconfig.Facts{Image: "db:2@" + digestB}, quick: true},
+		"a tag":        {next: imageconfig.Facts{Image: "db:2"}},
+		"a new VOLUME": {next: imageconfig.Facts{Image: "db:2@" + digestB, Volumes: []string{"/data"}}},
+		"a volume":     {next: imageconfig.Facts{Image: "db:2@" + digestB}, mounts: []steading.Mount{{Path: "/data", Volume: "data"}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCluster(t)
+			db := &c.in.Workspace.Stack.Services[0]
+			db.Mounts = tc.mounts
+			c.deploy(false)
+			tc.next.Digest = digestB
+			tc.next.Cmd = []string{"rebuilt"}
+			db.Image = tc.next.Image
+			c.in.Facts["db"] = tc.next
+			if quick := strings.HasPrefix(c.deploy(false), "db"); quick != tc.quick {
+				t.Fatalf("the start is quick: %t", quick)
+			}
+			running := c.deployments["db"].Spec
+			main := running.Template.Spec.Containers[0]
+			command := strings.Join(main.Command, " ")
+			if main.Image != db.Image || !strings.HasSuffix(command, " rebuilt") || tc.quick && !strings.Contains(command, `"kept":[`) {
+				t.Errorf("%s runs %s", main.Image, command)
+			}
+			if c.deploy(false); !reflect.DeepEqual(running, c.deployments["db"].Spec) {
+				t.Error("the next deployment replaces the pod")
+			}
+		})
+	}
+}
+
 // mountingCluster returns a cluster whose database has a volume, and a function that deploys and reports whether it mounts the agent.
 func mountingCluster(t *testing.T, supported *bool) (*cluster, func() bool) {
 	c := newCluster(t)

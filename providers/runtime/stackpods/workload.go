@@ -26,7 +26,7 @@ const (
 
 func (p *pod) workload() Workload {
 	d := p.deployment()
-	start, preparation := p.env.Starts[p.Name], p.preparation()
+	start, preparation := p.startState(), p.preparation()
 	d.Spec.Template.Annotations[skipinit.AnnotationPreparation] = preparation
 	if since := p.heldSince(); since != "" {
 		d.Spec.Template.Annotations[names.AnnotationHeld] = since
@@ -117,10 +117,13 @@ func (p *pod) annotations() map[string]string {
 }
 
 // preparation returns a digest of what the init containers do to the volumes. The containers' limits and variables do not affect the
-// digest.
+// digest, and neither does an image that no init container runs.
 func (p *pod) preparation() string {
 	var work []any
 	for _, c := range slices.Concat(p.spec.InitContainers, p.spec.Containers[:1]) {
+		if c.Name == names.ServiceContainer && p.checkedMounts != nil {
+			c.Image = ""
+		}
 		work = append(work, c.Image, c.VolumeMounts, c.SecurityContext)
 		if c.Name != names.ServiceContainer && c.Name != names.RuntimeContainer {
 			work = append(work, c.Command)
@@ -166,7 +169,7 @@ func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	if len(line) == 0 {
 		return
 	}
-	start := service.Start{Filled: slices.Clone(r.Report.Filled), Wait: slices.Concat(p.plan.Wait, p.waits)}
+	start := service.Start{Filled: slices.Clone(r.Report.Filled), Wait: slices.Concat(p.plan.Wait, p.waits), Kept: p.checkedMounts}
 	if p.IsRuntime() && p.env.repository() != nil {
 		start.Filled = append(start.Filled, p.clonePath())
 	}
