@@ -139,13 +139,13 @@ func (o *operations) noteAsked(release types.NamespacedName, asked string) {
 
 // batchProgress returns the time until the progress of the release's last operation is due to be written. After it has returned zero, the
 // next call starts a new batch.
-func (o *operations) batchProgress(release types.NamespacedName) time.Duration {
+func (o *operations) batchProgress(release types.NamespacedName, length time.Duration) time.Duration {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	op, now := o.last[release], o.clock.Now()
 	switch {
 	case op.batchEnds.IsZero():
-		op.batchEnds = now.Add(progressBatch)
+		op.batchEnds = now.Add(length)
 	case !op.batchEnds.After(now):
 		op.batchEnds = time.Time{}
 		return 0

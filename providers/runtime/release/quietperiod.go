@@ -21,9 +21,13 @@ import (
 // pods.
 const quietChange = 15 * time.Second
 
-// progressBatch is how long further progress is collected after the quiet period. Services often start together, and a rollout finishes
-// just after its last service has started, so most intermediate states are never written.
-const progressBatch = 3 * time.Second
+// progressBatch returns how long further progress is collected after the quiet period. Services often start together, and a rollout
+// finishes just after its last service has started, so most intermediate states are never written. The batch grows with the stack, because
+// Crossplane answers each report with a dozen writes of the whole claim, which take CPU from the pods on a small cluster.
+func progressBatch(services int) time.Duration {
+	const shortest, perService = 3 * time.Second, 500 * time.Millisecond
+	return min(max(shortest, time.Duration(services)*perService), quietChange)
+}
 
 // quietPeriodOf returns how long status updates for a deployment's normal progress are suppressed. It returns zero if the status has to
 // change immediately: to clear Ready, to clear a failure, or because admission depends on the status.
@@ -79,7 +83,7 @@ func (e *external) starting(ctx context.Context, mg *v1alpha1.Release, s observa
 		return 0
 	}
 	if left <= 0 {
-		left = e.operations.batchProgress(keyOf(mg))
+		left = e.operations.batchProgress(keyOf(mg), progressBatch(len(r.Services)))
 	}
 	return min(left, cmp.Or(r.Recheck, left), cmp.Or(again, left))
 }

@@ -99,7 +99,7 @@ func TestProgressAfterTheQuietPeriodIsBatched(t *testing.T) {
 
 			w.unread = errors.New("a full reconcile ran")
 			w.pass()
-			w.clock.Step(progressBatch - time.Second)
+			w.clock.Step(progressBatch(0) - time.Second)
 			w.pass()
 			endBatch(w)
 			if _, err := w.e.Observe(t.Context(), w.mg); !errors.Is(err, w.unread) {
