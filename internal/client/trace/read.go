@@ -86,9 +86,13 @@ func listIfAllowed[T any](ctx context.Context, r *chainBuilder, ref client.Ref) 
 	return items, true
 }
 
-// followPause is the minimum interval between two chains when objects other than the claim change. A change to the claim itself is shown
-// immediately, because the claim's status holds the result that the caller waits for.
-const followPause = 400 * time.Millisecond
+// followPause returns the minimum interval between two chains when objects other than the claim change. It grows with a stack, because each
+// chain decodes all pods and events. A change to the claim itself is shown immediately, because the claim's status holds the result that
+// the caller waits for.
+func followPause(c *Chain) time.Duration {
+	const shortest, perService = 400 * time.Millisecond, 40 * time.Millisecond
+	return max(shortest, time.Duration(len(c.Services))*perService)
+}
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends. It reads
 // each object once, and then watches it. It returns the API's NotFound error when the claim is gone.
@@ -132,7 +136,7 @@ func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.T
 		select {
 		case <-claimChanged:
 			continue
-		case <-time.After(followPause):
+		case <-time.After(followPause(&r.Chain)):
 		case <-ctx.Done():
 		}
 		select {
