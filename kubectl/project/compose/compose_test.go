@@ -368,6 +368,8 @@ func TestEachStatedLimitIsExact(t *testing.T) {
 		translate(t, files{"compose.yaml": c.file(c.most)}).want(t, Kept)
 		translate(t, files{"compose.yaml": c.file(c.most + 1)}).want(t, Refused, c.want)
 	}
+	variables := strings.ReplaceAll(list(257, "V%d=a"), ", ", "\n")
+	translate(t, files{"compose.yaml": "services: {a: {image: x, env_file: many.env}}", "many.env": variables}).want(t, Refused, "env_file", "257 variables")
 }
 
 func TestExponentialYAMLAnchorsAreRejected(t *testing.T) {

@@ -47,10 +47,18 @@ var (
 // match a reference to a variable or a generated secret.
 const credentialInURL = `://[^/@\s]*:[^/@\s$][^/@\s]*@|\w:[^@\s$]+@tcp\(|https?://[\w.-]{20,}@` //nolint:gosec // A pattern.
 
+// keyOfMostVariables returns the key that sets most of the service's variables.
+func (s *service) keyOfMostVariables() string {
+	if 2*len(s.project.written[s.in.Name].Environment) < len(s.in.Environment) {
+		return "env_file"
+	}
+	return "environment"
+}
+
 func (s *service) variables() {
 	written := s.project.written[s.in.Name].Environment
 	if n := len(s.in.Environment); n > maxEntries { // Refuse before any work for each variable. The exact limit is checked later.
-		s.refuse("environment", "the service has %d variables, but the maximum is %d: remove some", n, steading.MostServiceVariables)
+		s.refuse(s.keyOfMostVariables(), "the service has %d variables, but the maximum is %d: remove some", n, steading.MostServiceVariables)
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {

@@ -157,7 +157,7 @@ func (s *service) limits() {
 			s.refuse(key, "the service has %d %s, but the maximum is %d: remove some", have, what, limit)
 		}
 	}
-	most("environment", "variables", len(s.out.Env), steading.MostServiceVariables)
+	most(s.keyOfMostVariables(), "variables", len(s.out.Env), steading.MostServiceVariables)
 	most("environment", "variables without a value", len(s.out.UnsetEnv), steading.MostServiceVariables)
 	most("volumes", "mounts", len(s.out.Mounts), maxMounts)
 	most("secrets", "files", len(s.out.Files), steading.MostServiceFiles)
