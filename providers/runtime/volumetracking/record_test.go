@@ -3,6 +3,7 @@ package volumetracking
 import (
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -115,6 +116,25 @@ func TestAVolumeIsGrownOnceItHasTheCapacity(t *testing.T) {
 		}
 		if have != want {
 			t.Errorf("%s: have %q, want %q", status, have, want)
+		}
+	}
+}
+
+func TestANewPodDoesNotCountAsAnExpansion(t *testing.T) {
+	const capacity, use = `"f:capacity": {}`, `"f:capacity": {}, "f:conditions": {'k:{"type":"Unused"}': {}}`
+	write := func(at, fields string) string {
+		return `{subresource: status, time: "2027-01-01T` + at + `Z", fieldsV1: {"f:status": {` + fields + `}}}`
+	}
+	for name, tc := range map[string]struct{ writes, want string }{
+		"OnlyUse":          {write("12:00:02", use), "00:00:00"},
+		"EarlierExpansion": {write("11:00:00", capacity) + "," + write("12:00:02", use), "11:00:00"},
+		"QuickExpansion":   {write("12:00:03", capacity) + "," + write("12:00:02", use), "12:00:03"},
+		"SharedManager":    {write("12:01:00", use), "12:01:00"},
+	} {
+		c := parse[corev1.PersistentVolumeClaim](t, `{metadata: {managedFields: [`+tc.writes+`]},
+			status: {conditions: [{type: Unused, status: "False", lastTransitionTime: "2027-01-01T12:00:00Z"}]}}`)
+		if have := LastChange(&c).UTC().Format(time.TimeOnly); have != tc.want {
+			t.Errorf("%s: the last change was at %s, want %s", name, have, tc.want)
 		}
 	}
 }
