@@ -116,13 +116,13 @@ func (s observation) decisionFor(st state) decision {
 }
 
 // running returns the decision while a Helm operation is in progress. During a retry or rollback, the decision retains the message of the
-// earlier failure.
+// earlier failure, unless a newer request is waiting: that request has not failed.
 func (s observation) running() decision {
 	v := decision{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, failed: s.status.FailedRequest}
-	switch {
-	case s.operation.kind == rollingBack:
+	switch isCurrent := s.operation.request == s.want(); {
+	case isCurrent && s.operation.kind == rollingBack:
 		v.reason, v.message = steading.ReasonRolledBack, s.status.Message
-	case s.operation.attempts > 1 && s.status.Reason != "":
+	case isCurrent && s.operation.attempts > 1 && s.status.Reason != "":
 		v.state, v.reason, v.message = s.status.State, xpv2.ConditionReason(s.status.Reason), s.status.Message
 	case s.operation.hook.Reason != "":
 		v.reason, v.message = s.operation.hook.Reason, framework.CleanMessage(s.operation.hook.Message)

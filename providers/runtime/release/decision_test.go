@@ -295,9 +295,19 @@ func TestValues(t *testing.T) {
 
 func TestAnErrorStaysDuringTheNextAttempt(t *testing.T) {
 	said := v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseFailed, Reason: "DeployFailed", Message: "the first error"}
-	v := observation{status: said, operation: &operation{kind: deploying, running: true, attempts: 2}}.evaluate()
+	v := observation{status: said, operation: &operation{kind: deploying, request: observation{}.want(), running: true, attempts: 2}}.evaluate()
 	if v.state != said.State || v.message != said.Message {
 		t.Errorf("got %+v", v)
+	}
+}
+
+func TestANewRequestDoesNotInheritTheFailureOfARunningOperation(t *testing.T) {
+	said := v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseFailed, Reason: "DeployFailed", Message: "the first error"}
+	for _, kind := range []string{deploying, rollingBack} {
+		v := observation{status: said, operation: &operation{kind: kind, request: "earlier", running: true, attempts: 2}}.evaluate()
+		if v.state != v1alpha1.ReleaseDeploying || v.reason != steading.ReasonRollingOut || v.message == said.Message {
+			t.Errorf("during a %s: got %+v", kind, v)
+		}
 	}
 }
 
