@@ -37,6 +37,8 @@ type Facts struct {
 	Cmd        []string `json:"cmd,omitempty"`
 	// NoCommand is true if the image has neither Entrypoint nor Cmd, such as an image built from scratch.
 	NoCommand bool `json:"noCommand,omitempty"`
+	// Group is the numeric group of the image's USER, or "". The kubelet passes only the user to the container runtime.
+	Group string `json:"group,omitempty"`
 }
 
 // Of returns the facts in a Deployment's annotations, or the zero value.

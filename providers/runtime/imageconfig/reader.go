@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -94,6 +95,10 @@ func (r *Reader) read(ctx context.Context, registry Registry, image reference.Na
 	f := Facts{Digest: digest, NoCommand: len(config.Entrypoint)+len(config.Cmd) == 0}.With(slices.Collect(maps.Keys(config.Volumes)))
 	if len(strings.Join(slices.Concat(config.Entrypoint, config.Cmd), " ")) <= longestCommand {
 		f.Entrypoint, f.Cmd = config.Entrypoint, config.Cmd
+	}
+	_, group, _ := strings.Cut(config.User, ":")
+	if _, err := strconv.ParseUint(group, 10, 31); err == nil {
+		f.Group = group
 	}
 	if f.Check() == nil {
 		r.configs.Set(key, f, cacheTTL)

@@ -50,3 +50,20 @@ func TestOnlyARepeatedlyUnresponsiveRegistryIsSkipped(t *testing.T) {
 		}
 	})
 }
+
+// withUser is a registry whose images have this USER.
+type withUser string
+
+func (withUser) Digest(context.Context, string) (string, error) { return "sha256:aa", nil }
+
+func (u withUser) Config(context.Context, string, string) (v1.Config, error) {
+	return v1.Config{User: string(u)}, nil
+}
+
+func TestOnlyANumericGroupIsRecorded(t *testing.T) {
+	for user, want := range map[withUser]string{"": "", "7": "", "7:99": "99", "app:0": "0", "app:staff": "", "7:-1": "", "7:4294967295": ""} {
+		if got := NewReader().Update(t.Context(), user, Facts{Image: "db:1"}); got.Group != want {
+			t.Errorf("USER %s has the group %q, want %q", user, got.Group, want)
+		}
+	}
+}

@@ -117,6 +117,8 @@ func (p *pod) securityContext() *corev1.SecurityContext {
 		s.Capabilities = &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}}
 	case p.startsAsRoot():
 		s.RunAsUser = new(int64(0))
+	case p.User == "":
+		s.RunAsGroup = id(p.facts.Group)
 	default:
 		s.RunAsUser, s.RunAsGroup = id(user), id(group)
 	}

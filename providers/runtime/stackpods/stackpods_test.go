@@ -312,6 +312,28 @@ func TestAMovedTagChangesTheCommandOnlyWithTheNextRestart(t *testing.T) {
 	}
 }
 
+func TestAContainerHasTheGroupOfItsImageUnlessItSetsAUser(t *testing.T) {
+	c := newCluster(t)
+	db := &c.in.Workspace.Stack.Services[0]
+	group := func() *int64 {
+		c.deploy(false)
+		return c.deployments["db"].Spec.Template.Spec.Containers[0].SecurityContext.RunAsGroup
+	}
+	group()
+	c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestB, Cmd: []string{"serve"}, Group: "99"}
+	if group() != nil {
+		t.Error("a moved tag replaces the running pod")
+	}
+	db.WorkingDir = "/changed"
+	if diff := cmp.Diff(new(int64(99)), group()); diff != "" {
+		t.Errorf("the group of the next pod differs:\n%s", diff)
+	}
+	db.User = "7"
+	if group() != nil {
+		t.Error("another user gets the image's group")
+	}
+}
+
 func TestAQuickPodStaysUntilItFails(t *testing.T) {
 	for name, trouble := range map[string]func(*corev1.ContainerStatus){
 		"an emptied folder": func(s *corev1.ContainerStatus) { s.State.Terminated.Message = service.Unprepared },
