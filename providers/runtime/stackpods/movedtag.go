@@ -10,15 +10,16 @@ import (
 )
 
 // A pod contains its image's command if the in-pod agent wraps that command. This file keeps such a pod running when its tag moves to an
-// image with another command, or when its image becomes readable, which can remove an init container.
+// image with another command or group, or when its image becomes readable, which can remove an init container.
 
 // movedCommands returns the running containers whose image reference is unchanged, but now has another command or group, or a first digest.
 func (in Input) movedCommands() (moved []string) {
 	for _, c := range in.Workspace.Containers() {
 		start, now := in.Starts[c.Name], in.Facts[c.Name]
 		becameReadable := !in.PrepareInImage && !c.IsRuntime() && start.Image.Digest == "" && now.Digest != ""
-		hasOtherCommand := !slices.Equal(start.Image.CommandOf(c.Service), now.CommandOf(c.Service)) || start.Image.Group != now.Group
-		if start.Running != "" && start.Image.Image == now.Image && (hasOtherCommand || becameReadable) {
+		hasOtherCommand := !slices.Equal(start.Image.CommandOf(c.Service), now.CommandOf(c.Service))
+		hasOtherGroup := start.Image.Group != now.Group
+		if start.Running != "" && start.Image.Image == now.Image && (hasOtherCommand || hasOtherGroup || becameReadable) {
 			moved = append(moved, c.Name)
 		}
 	}
