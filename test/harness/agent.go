@@ -88,7 +88,7 @@ func (a Agent) want(t *testing.T, tool string, arguments Arguments, failure bool
 	}
 	for _, phrase := range phrases {
 		if !strings.Contains(text, phrase) {
-			t.Errorf("%s: the result lacks %q", tool, phrase)
+			failf(t, "%s: the result lacks %q: %.600s", tool, phrase, text)
 		}
 	}
 	return text

@@ -89,11 +89,11 @@ func (u PluginUser) Want(t *testing.T, line string, code int, phrases ...string)
 	output, got := u.Try(t, strings.Fields(line)...)
 	t.Logf("$ kubectl steading %s\n%s", line, output)
 	if got != code {
-		t.Errorf("%s: exit code %d, want %d", line, got, code)
+		failf(t, "%s: exit code %d, want %d", line, got, code)
 	}
 	for _, phrase := range phrases {
 		if !strings.Contains(strings.Join(strings.Fields(output), " "), phrase) {
-			t.Errorf("%s: the output lacks %q", line, phrase)
+			failf(t, "%s: the output lacks %q", line, phrase)
 		}
 	}
 	return output

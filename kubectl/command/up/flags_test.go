@@ -133,8 +133,9 @@ services:
 	"inconsistent.yaml": "services: {web: {}}", ".devcontainer.json": `{"image": "${localEnv:APP_IMAGE}"}`,
 }
 
-// varying matches what differs between two runs of the same command: times, durations, ports, keys, drafts and temporary folders.
-var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b[\d.]+m?s\b|age1\w+|plan-\w+|steading-context\d+|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b`)
+// varying matches what differs between two runs of the same command: times, durations, ports, keys and their revisions, drafts and temporary
+// folders.
+var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b[\d.]+m?s\b|age1\w+|plan-\w+|steading-context\d+|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b|\b\d{10}\.`)
 
 // behavior runs a command on a new cluster, and returns its exit code, its output and its requests.
 func behavior(t *testing.T, line string, before func(*cluster)) string {

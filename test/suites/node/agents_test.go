@@ -48,7 +48,13 @@ func testCodingAgent(t *testing.T) {
 	run(`perl -e 'print "first", "x" x 5e6, "last"'`, `"firstx`, "4967241 bytes cut", `xlast"`, `"exit_code":0`)
 	agent.Want(t, "read_logs", in("box", harness.Arguments{}), `"up`)
 
-	run("perl -e '"+requestFromProxy+"'", "403 Forbidden", `"refused":"The environment's allowlist refused 127.0.0.1:80`)
+	harness.Eventually(t, "a result reports the refusal", func(context.Context) error { // A slow proxy's refusal is reported by a later call.
+		result := agent.Want(t, "run_command", in("box", harness.Arguments{"command": "perl -e '" + requestFromProxy + "'", "wait_seconds": 600}), "403 Forbidden")
+		if refused := fmt.Sprint(result["refused"]); !strings.HasPrefix(refused, "The environment's allowlist refused 127.0.0.1:80") {
+			return fmt.Errorf("got %s", refused)
+		}
+		return nil
+	})
 
 	const odd = "it's a $folder"
 	agent.Want(t, "write_file", in("box", harness.Arguments{"path": odd + "/serve", "content": "#!/usr/bin/perl\n", "executable": true}))
