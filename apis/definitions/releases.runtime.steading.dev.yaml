@@ -201,6 +201,8 @@ schema:
               type: object
             rollbackNotBefore:
               type: string
+            startsEarly:
+              type: boolean
             stopAfterIdle:
               maxLength: 32
               type: string

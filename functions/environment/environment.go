@@ -38,6 +38,8 @@ func Compose(in compose.Input) (compose.Output, error) {
 	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e), egress: egress.Of(e)}
 	inherited := origin.InheritedAccess(e)
 	c.exposure = edge.ExposureOf(e, c.workspace, inherited)
+	// An allowlist's proxy does not run while the environment is stopped.
+	c.startsEarly = c.power == steading.PowerRunning && origin.AllowsEarlyStart(e) && c.egress.Network().GetEgress() == nil && !c.egress.Stops()
 	if origin.AwaitsData(e) || updates.IsRollingBack() || c.egress.Stops() || unfinishedrestore.Stops(e) {
 		c.power = steading.PowerStopped
 	}
@@ -75,6 +77,8 @@ type composition struct {
 	egress    *egress.Restriction
 	power     steading.Power
 	export    finalexport.Export
+	// startsEarly is true if the services' pods may wait for the restore of spec.from.
+	startsEarly bool
 
 	out    compose.Output
 	status steading.EnvironmentStatus
@@ -167,7 +171,7 @@ func (c *composition) boundary() boundary.Parts {
 }
 
 func (c *composition) releases() release.Releases {
-	return release.Releases{Env: c.env, Workspace: c.workspace, Exposure: c.exposure, Egress: c.egress, Power: c.power}
+	return release.Releases{Env: c.env, Workspace: c.workspace, Exposure: c.exposure, Egress: c.egress, Power: c.power, StartsEarly: c.startsEarly}
 }
 
 // complete reports whether all required children are ready. The Edge is not required: an unexposed environment still runs, and its

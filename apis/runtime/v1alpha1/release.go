@@ -90,6 +90,9 @@ type ReleaseParameters struct {
 	AcceptRestore string `json:"acceptRestore,omitempty"`
 	// Power is Running, or Stopped for zero replicas.
 	Power steading.Power `json:"power"`
+	// StartsEarly lets the first install of a stopped environment create the services' pods, which wait until the environment is started.
+	// +optional
+	StartsEarly bool `json:"startsEarly,omitempty"`
 	// Caps are the resource limits of the namespace. The runtime's chart sizes its containers from them. A component is not redeployed when
 	// they change.
 	Caps steading.Resources `json:"caps"`

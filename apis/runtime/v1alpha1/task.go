@@ -321,7 +321,7 @@ type TaskPrecedence struct {
 	// +listType=atomic
 	// +optional
 	Unready *[]string `json:"unready,omitempty"` // A pointer keeps the type comparable.
-	// Yielded is true if deployments may continue although the Task's last hooks have not finished.
+	// Yielded is true if deployments may continue although the Task's last hooks or its cleanup have not finished.
 	// +optional
 	Yielded bool `json:"yielded,omitempty"`
 }

@@ -25,6 +25,8 @@ type Releases struct {
 	Exposure  edge.Exposure
 	Egress    *egress.Restriction
 	Power     steading.Power
+	// StartsEarly is the runtime's [runtimev1.ReleaseParameters.StartsEarly].
+	StartsEarly bool
 }
 
 // Emit adds the Releases as granted, and keeps existing ones. It does not wait for the Boundary to become ready, which would cost another

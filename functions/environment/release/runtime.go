@@ -48,6 +48,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		p.StopAfterIdle = ""
 		p.BehindLogin = r.Exposure.BehindLogin()
 	}
+	p.StartsEarly = r.StartsEarly
 	r.withVolumes(&p, e.Release)
 	r.Egress.ApplyTo(&p)
 	p.Addresses = edge.Variables(e, r.Exposure)
@@ -115,11 +116,11 @@ func (r Releases) awaitsGrant() bool {
 	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && lastReportedDeployed(e.Release)
 }
 
-// lastReportedDeployed reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may
-// be working on a later spec.
+// lastReportedDeployed reports whether a Release's last reported state is Deployed, without a visible pause or a reconcile error. The
+// provider may be working on a later spec.
 func lastReportedDeployed(r *runtimev1.Release) bool {
 	_, failed := compose.Failure(r)
-	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && r.Status.AtProvider.Paused == "" && !failed
+	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && (r.Status.AtProvider.Paused == "" || isPausedByOrigin(r)) && !failed
 }
 
 // RollsOutSilently reports whether the provider is deploying a change without having reported it. The provider reports a rollout only if it

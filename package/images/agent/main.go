@@ -16,6 +16,8 @@
 //	agent check -- [COMMAND]     fails during the set-up, and afterwards runs the command of a readiness check
 //	agent probe PORT PATH        runs the readiness probe against a port, or with -- runs a command
 //	agent start PLAN COMMAND     waits for the dependencies, and execs the command
+//	agent await-data COMMAND     waits until a clone's data is restored, and execs the command
+//	agent data-restored          ends that wait
 //	agent prepare HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 //	agent freeze ID TIME ALL     suspends the container's processes for a backup, and starts agent thaw-later ID
 //	agent thaw ID                resumes the suspended processes
@@ -151,6 +153,10 @@ func run(ctx context.Context, args []string) error {
 		return runProbe(ctx, args[1:])
 	case len(args) > 2 && args[0] == service.StartCommand:
 		return start(ctx, args[1], args[2:])
+	case len(args) > 1 && args[0] == service.AwaitDataCommand:
+		return awaitData(ctx, args[1:])
+	case len(args) == 1 && args[0] == service.DataRestoredCommand:
+		return process.SignalAgents(self, nil, map[string]syscall.Signal{service.AwaitDataCommand: dataRestored})
 	case len(args) > 2 && args[0] == "prepare":
 		return prepare(args[1], args[2], args[3:])
 	case len(args) > 1 && (args[0] == freeze.Freeze || args[0] == freeze.Thaw || args[0] == freeze.Timer):

@@ -52,6 +52,21 @@ func prepareService(ctx context.Context, argument string) error {
 	return writeReport(report)
 }
 
+// dataRestored is the signal that ends [awaitData].
+const dataRestored = syscall.SIGUSR1
+
+// awaitData waits until a clone's data is restored, and then execs the command.
+func awaitData(ctx context.Context, command []string) error {
+	ctx, restore := signal.NotifyContext(ctx, stopSignals...)
+	defer restore()
+	restored := make(chan os.Signal, 1)
+	signal.Notify(restored, dataRestored)
+	if service.AwaitData(ctx, service.RestoredFile, restored, os.Stderr) != nil {
+		return errStopped
+	}
+	return service.Become(command)
+}
+
 // start waits for the service's dependencies, and then execs the command. In a quick start, it also checks that the volumes that an
 // earlier pod has prepared still have their files.
 func start(ctx context.Context, argument string, command []string) error {

@@ -479,6 +479,11 @@ spec:
                       nothing.
                     format: date-time
                     type: string
+                  startsEarly:
+                    description: StartsEarly lets the first install of a stopped environment
+                      create the services' pods, which wait until the environment
+                      is started.
+                    type: boolean
                   stopAfterIdle:
                     description: StopAfterIdle is how long the workspace must be unused
                       before it is reported as idle. A change redeploys nothing.

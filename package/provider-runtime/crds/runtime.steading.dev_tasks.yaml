@@ -1412,7 +1412,7 @@ spec:
                         type: string
                       yielded:
                         description: Yielded is true if deployments may continue although
-                          the Task's last hooks have not finished.
+                          the Task's last hooks or its cleanup have not finished.
                         type: boolean
                     type: object
                   restoredFrom:

@@ -21,6 +21,7 @@ func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (m
 		in.WaitInInit = true
 		in.PrepareInImage = true
 		in.ImageVolumes = nil
+		in.StartsEarly = false
 	}
 	in.NoRevisionKey = !slices.Contains(features, v1alpha1.FeatureRevisionKey)
 	if err := override(&in, own); err != nil {

@@ -75,6 +75,9 @@ func (e *external) deploy(ctx context.Context, key types.NamespacedName, p v1alp
 	if e.settings.problem != nil {
 		return image, e.settings.problem
 	}
+	if e.onlyEndsWait(p) { // The pods then start while Helm runs.
+		e.wakeEarlyPods(ctx, p)
+	}
 	if err := e.generateForWorkspace(ctx, p); err != nil {
 		return image, err
 	}
@@ -115,11 +118,15 @@ func (e *external) deploy(ctx context.Context, key types.NamespacedName, p v1alp
 	l[helm.LabelChoice], l[helm.LabelReason] = string(image.Choice), image.Reason
 	e.prepareStop(ctx, h, p, l)
 	e.keepStoppedLogs(ctx, p)
-	return image, e.settings.redact(h.Deploy(ctx, helm.Deployment{
+	err = h.Deploy(ctx, helm.Deployment{
 		Chart: chart, Values: vs, Labels: l, Circumstances: e.circumstances,
 		Description:   fmt.Sprintf("version %s, %s", p.Version, p.Power),
 		BeforeUpgrade: func(kept []string) { e.saveBeforeStop(ctx, key, p, kept) },
-	}))
+	})
+	if err == nil {
+		e.wakeEarlyPods(ctx, p)
+	}
+	return image, e.settings.redact(err)
 }
 
 func (e *external) rollback(ctx context.Context, p v1alpha1.ReleaseParameters, want string, to helm.Record, why string) error {

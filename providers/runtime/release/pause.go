@@ -9,8 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/precedence"
 )
@@ -26,6 +28,13 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 		mg.Status.AtProvider.Paused = ""
 		mg.Status.AtProvider.PausedBy = nil
 		return false, nil
+	}
+	if deleted := t.DeletionTimestamp; deleted != nil && startsAfterRestore(mg) {
+		if left := deleted.Add(quietChange).Sub(e.o.Clock.Now()); left > 0 {
+			e.StaySilent()
+			e.RequeueAfter(left)
+			return true, nil
+		}
 	}
 	if mg.Status.AtProvider.Paused == "" {
 		err = e.reportRevision(ctx, mg)
@@ -44,6 +53,13 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	mg.Status.AtProvider.Paused = fmt.Sprintf("paused for %s, until %s at the latest; only databases may run",
 		p.Purpose, since.Add(p.Hold.Limit.Duration).UTC().Format(time.RFC3339))
 	return true, nil
+}
+
+// startsAfterRestore reports whether the runtime's Release is about to start a clone. The claim does not show a clone's pause, so the end
+// of that pause need not be reported before the start has finished.
+func startsAfterRestore(mg *v1alpha1.Release) bool {
+	p, by := mg.Spec.ForProvider, mg.Status.AtProvider.PausedBy
+	return by != nil && by.Kind == backupv1.OriginKind && p.Component == nil && p.Power == steading.PowerRunning && framework.Behind(mg)
 }
 
 // blockingTask returns the Task that the Release's deployments have to wait for, or nil.

@@ -84,7 +84,7 @@ func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters
 func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, image string) (stackpods.Input, error) {
 	in := stackpods.Input{
 		Tenant: p.Identity.Tenant, Environment: p.Identity.Environment, Namespace: p.Namespace, Version: p.Version, Workspace: p.Workspace,
-		Image: image, Stopped: p.Power == steading.PowerStopped, Docker: p.Docker,
+		Image: image, Stopped: p.Power == steading.PowerStopped, StartsEarly: e.startsEarly(p), Docker: p.Docker,
 		Settings: e.settings.containers, Generated: e.settings.generated, Credential: len(e.settings.credential) > 0, Claims: e.claims,
 	}
 	if p.Restarts != nil {

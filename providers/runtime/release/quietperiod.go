@@ -36,7 +36,7 @@ func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
 	seen, stack := cmp.Or(st.Workspace, &v1alpha1.WorkspaceObservation{}), p.Workspace.GetStack()
 	installing := st.Deployed == nil && (st.State == "" || st.State == v1alpha1.ReleaseDeploying && st.Reason == string(steading.ReasonRollingOut))
 	switch {
-	case st.Paused != "", st.Volumes.GetLoss() != "", seen.Idle, seen.VariablesWait:
+	case st.Paused != "" && !startsAfterRestore(mg), st.Volumes.GetLoss() != "", seen.Idle, seen.VariablesWait:
 		return 0
 	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads the component's image repositories.
 		return 0

@@ -42,6 +42,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Extended   map[string]int64    `json:"extended,omitempty"`
 		Addresses  *map[string]string  `json:"addresses,omitempty"`
 		Egress     string              `json:"egress,omitempty"`
+		Early      bool                `json:"early,omitempty"`
 	}
 	r := request{
 		UID:       string(p.Identity.UID),
@@ -57,6 +58,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Login:     p.BehindLogin,
 		Addresses: p.Addresses,
 		Egress:    helm.EgressDigest(p.Egress),
+		Early:     p.StartsEarly,
 	}
 	if p.Class != nil {
 		r.Class, r.Extended = class.Digest(p.Class), p.Class.RuntimeResources
@@ -128,6 +130,7 @@ func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
 	p.Power, p.BehindLogin, p.Class = "", false, nil
 	p.Restarts, p.Egress = nil, nil
+	p.StartsEarly = false
 	if p.Component != nil {
 		p.Component.DefaultMemory = nil
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/imagevolumes"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
+	"github.com/steading-dev/steading/providers/runtime/earlystart"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
@@ -55,6 +56,8 @@ type State struct {
 	Quick   bool
 	// Mounted is true if the Deployment's pods use [MountAgent]. MountFailed is true if such a pod has failed to start.
 	Mounted, MountFailed bool
+	// Early is true if the Deployment's pods have the wait of package earlystart.
+	Early bool
 	// Image holds the facts that the running Deployment was built from.
 	Image imageconfig.Facts
 }
@@ -65,7 +68,7 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	if d == nil {
 		return State{}
 	}
-	s := State{Quick: SkipsInitContainers(d), Mounted: HasMountedAgent(d), MountFailed: hasFailedMount(d, own)}
+	s := State{Quick: SkipsInitContainers(d), Mounted: HasMountedAgent(d), MountFailed: hasFailedMount(d, own), Early: earlystart.HasWait(&d.Spec.Template)}
 	if ptr.Deref(d.Spec.Replicas, 1) > 0 {
 		s.Running = d.Annotations[AnnotationTemplate]
 		s.Image = imageconfig.Of(d.Annotations)

@@ -28,9 +28,11 @@ type Input struct {
 	// Image is the runtime's image, with its tag or digest.
 	Image           string
 	Stopped, Docker bool
-	PullSecrets     []corev1.LocalObjectReference
-	Chart           Chart
-	Site            Site
+	// StartsEarly gives the services of a stopped environment pods that wait for its restore.
+	StartsEarly bool
+	PullSecrets []corev1.LocalObjectReference
+	Chart       Chart
+	Site        Site
 	// VariablesVersion is set if the chart's Secret with the runtime's variables exists. Credential is true if the Secret with the git
 	// credential exists.
 	VariablesVersion string

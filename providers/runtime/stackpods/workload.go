@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
+	"github.com/steading-dev/steading/providers/runtime/earlystart"
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
@@ -41,8 +42,14 @@ func (p *pod) workload() Workload {
 		start.Record.Annotate(d.Annotations)
 	case !p.stopped() && p.fullStartReason() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
 		p.shorten(&d, *start.Record)
-	case !p.stopped() && p.mountsAgent(template):
+	case (!p.stopped() || p.startsEarly()) && p.mountsAgent(template):
 		skipinit.MountAgent(&d)
+	}
+	switch {
+	case p.startsEarly():
+		earlystart.Hold(&d, p.secret)
+	case !p.stopped() && start.Early && start.Running == template:
+		earlystart.Continue(&d, p.secret, p.data)
 	}
 	start.KeepMountFailure(d.Annotations)
 	w := Workload{Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: p.secret, Settings: p.data}
@@ -54,6 +61,12 @@ func (p *pod) workload() Workload {
 
 // stopped reports whether the environment or this individual service is stopped. Stopping either does not change the pod's template.
 func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Restarts.Stopped, p.Name) }
+
+// startsEarly reports whether the pod waits for a restore. The runtime's pod does not, because the kubelet must apply its fsGroup to the
+// restored files.
+func (p *pod) startsEarly() bool {
+	return p.env.StartsEarly && !p.IsRuntime() && !slices.Contains(p.env.Restarts.Stopped, p.Name)
+}
 
 // deployment returns the Deployment for a full start. Its selector never changes.
 func (p *pod) deployment() appsv1.Deployment {

@@ -24,6 +24,10 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	if len(claims) == 0 {
 		return
 	}
+	if e.earlyNode != "" {
+		pod.Affinity = onNode(e.earlyNode)
+		return
+	}
 	near := claims
 	if len(e.want.Expected) > 0 && like.Object != nil { // The workload has to start on the node of its volumes that are still in use.
 		near = slices.Concat(claims, like.claimsBeside(claims[0]))

@@ -56,6 +56,8 @@ type external struct {
 	hasSidecars bool
 	// needed are the dependencies of the workloads that the hold keeps running.
 	needed []string
+	// earlyNode is the node of the pods that wait for this restore, or "".
+	earlyNode string
 
 	// connect sets the fields below.
 	connect func(context.Context) error
@@ -146,7 +148,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	}
 	stages := []func(context.Context, workloads) (waiting string, _ error){e.takeInventory, e.excludeDeployments, e.markOverwritten, e.restoreSecrets}
 	if !e.restoreHasFinished() { // The last step may be a failed check, whose server never becomes ready.
-		stages = append(stages, e.pause, e.runSteps)
+		stages = append(stages, e.awaitEarlyPods, e.pause, e.runSteps)
 	}
 	for _, stage := range append(stages, e.markRestored) {
 		waiting, err := stage(ctx, all)
@@ -251,7 +253,7 @@ func (e *external) restoreHasFinished() bool {
 
 // markRestored records which backup was restored, or that a restore is unfinished. It annotates the home volume's PersistentVolumeClaim, so
 // that the record survives the loss of the control plane.
-func (e *external) markRestored(ctx context.Context, _ workloads) (string, error) {
+func (e *external) markRestored(ctx context.Context, all workloads) (string, error) {
 	if e.want.RestoredFrom == "" || e.want.RestoredFrom == e.seen.RestoredFrom {
 		return "", nil
 	}
@@ -277,5 +279,8 @@ func (e *external) markRestored(ctx context.Context, _ workloads) (string, error
 		return "", errors.Wrap(err, "cannot record the restore on the home volume's PersistentVolumeClaim")
 	}
 	e.seen.RestoredFrom = e.want.RestoredFrom
+	if finished && slices.ContainsFunc(all, workload.isEarly) { // The start need not wait for the steps' pods to be removed.
+		e.seen.Precedence.Yielded = true
+	}
 	return "", nil
 }

@@ -23,6 +23,8 @@ type workload struct {
 	replicas  int32
 	template  corev1.PodTemplateSpec
 	templates []corev1.PersistentVolumeClaim
+	// early is true if the workload has a pod that only waits for this restore. It then counts as having no replicas.
+	early bool
 	// These fields come from the workload's status.
 	observed        int64
 	existing, ready int32
@@ -34,6 +36,10 @@ func (e *external) workloads(ctx context.Context) (all workloads, _ error) {
 	deployments, sets := &appsv1.DeploymentList{}, &appsv1.StatefulSetList{}
 	err := e.list(ctx, deployments, sets)
 	for _, d := range deployments.Items {
+		if e.startsEarly(&d) {
+			all = append(all, workload{Object: &d, kind: "Deployment", template: d.Spec.Template, early: true})
+			continue
+		}
 		all = append(all, workload{
 			Object: &d, kind: "Deployment", replicas: ptr.Deref(d.Spec.Replicas, 1), template: d.Spec.Template,
 			observed: d.Status.ObservedGeneration, existing: d.Status.Replicas, ready: d.Status.AvailableReplicas,
@@ -62,7 +68,7 @@ func (w workload) isService() bool { return w.service() != "" }
 // settled reports whether the workload has exactly its desired replicas, and all are ready. It also checks the running pods, because the
 // workload's status does not count terminating pods.
 func (w workload) settled(running []corev1.Pod) bool {
-	return w.observed >= w.GetGeneration() && w.existing == w.replicas && w.ready == w.replicas &&
+	return w.early || w.observed >= w.GetGeneration() && w.existing == w.replicas && w.ready == w.replicas &&
 		(w.replicas > 0 || !slices.ContainsFunc(running, w.owns))
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/earlystart"
 )
 
 // ignores reports whether a service is excluded from the rollout's result. A service is excluded if the change has not replaced its pod,
@@ -34,7 +35,7 @@ func (w Workloads) ignores(service string) bool {
 // keepsPod reports whether a Deployment's pod is older than the change, and is not about to be replaced.
 func (w Workloads) keepsPod(d *appsv1.Deployment) bool {
 	pods := w.upcomingOf(d.Labels[names.LabelService])
-	isNew := func(pod corev1.Pod) bool { return !pod.CreationTimestamp.Time.Before(w.ChangeBegan) }
+	isNew := func(pod corev1.Pod) bool { return !earlystart.StartedBefore(pod, w.ChangeBegan) }
 	return isCurrent(d) && len(pods) > 0 && !slices.ContainsFunc(pods, isNew)
 }
 

@@ -1,0 +1,27 @@
+package rollout
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/runtime/earlystart"
+)
+
+// stopEarlyPods makes the Deployments that [earlystart.Hold] has configured appear as stopped.
+func (w *Workloads) stopEarlyPods() {
+	for i := range w.deployments {
+		if d := &w.deployments[i]; earlystart.IsHeld(d) {
+			w.held = append(w.held, d.Labels[names.LabelService])
+			d.Spec.Replicas = new(int32(0))
+			d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
+		}
+	}
+}
+
+// isHeld reports whether an object belongs to a service that [Workloads.stopEarlyPods] has stopped.
+func (w Workloads) isHeld(obj metav1.Object) bool {
+	return slices.Contains(w.held, obj.GetLabels()[names.LabelService])
+}
