@@ -62,6 +62,8 @@ func KeptFolder(name, at string) string {
 const (
 	// ChangeVariable identifies the current version of a one-off service. The service's command runs once for each value.
 	ChangeVariable = "STEADING_CHANGE"
+	// EarlierChangeVariable is another value that releases before v0.11.0 may have recorded for the same version.
+	EarlierChangeVariable = "STEADING_EARLIER_CHANGE"
 	// RevisionVariable is never read. It refers to a key of the service's Secret, so that the kubelet starts no container of another revision.
 	RevisionVariable = "STEADING_REVISION"
 	// RestartVariable changes whenever a user requests a restart of only this container.

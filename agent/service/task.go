@@ -42,6 +42,8 @@ type Task struct {
 	Folder string
 	// Change, Restart and Data are the values of [ChangeVariable], [RestartVariable] and [DataVariable].
 	Change, Restart, Data string
+	// EarlierChange is the value of [EarlierChangeVariable].
+	EarlierChange string
 	// MayLast is true if the command may be a long-running server. A rollback starts such a command, unless it is recorded as completed.
 	MayLast bool
 	// Flush writes the files of a command that began at the given time to their disks. It is called before a completion is recorded.
@@ -65,7 +67,7 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 	case rolledBack && t.hasCompleted() && (!t.MayLast || slices.Contains(record.Completed, change)):
 		_, _ = fmt.Fprintln(t.Log, "skipping this one-off service, because the change was rolled back")
 		return 0, nil
-	case t.isDue(change, record, recorded):
+	case t.isDue(change, record, recorded) && (t.EarlierChange == "" || t.isDue(t.EarlierChange, record, recorded)):
 		began := time.Now()
 		if code, err := run(); code != 0 || err != nil {
 			return code, err

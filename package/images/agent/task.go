@@ -79,6 +79,7 @@ func runTask(ctx context.Context, task service.Task, seconds string, command []s
 	task.Folder = service.OnceFolder
 	task.Flush = flush.Volumes
 	task.Change = os.Getenv(service.ChangeVariable)
+	task.EarlierChange = os.Getenv(service.EarlierChangeVariable)
 	task.Restart = os.Getenv(service.RestartVariable)
 	task.Data = os.Getenv(service.DataVariable)
 	log := tasklog.NewRecorder()

@@ -22,6 +22,7 @@ func Values(in stackpods.Input, features []v1alpha1.ChartFeature, own []byte) (m
 		in.PrepareInImage = true
 		in.ImageVolumes = nil
 		in.StartsEarly = false
+		in.KeepEmptySettings = true
 	}
 	in.NoRevisionKey = !slices.Contains(features, v1alpha1.FeatureRevisionKey)
 	if err := override(&in, own); err != nil {

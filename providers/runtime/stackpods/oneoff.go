@@ -14,6 +14,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
+// earlierChangeKey is the key of a service's Secret that holds the value of [service.EarlierChangeVariable].
+const earlierChangeKey = "earlier-change"
+
 // isOneOff reports whether the container's command is expected to complete, in which case the in-pod agent records its completion.
 func (p *pod) isOneOff() bool { return p.Once || finishes(p.Container, p.facts) }
 
@@ -26,8 +29,12 @@ func finishes(c steading.Container, facts imageconfig.Facts) bool {
 
 // oneOffVariables returns the environment variables from which the in-pod agent decides whether to run a one-off command.
 func (p *pod) oneOffVariables() []corev1.EnvVar {
-	p.data[service.ChangeKey] = []byte(p.changeDigest())
+	p.data[service.ChangeKey] = []byte(p.changeDigest(p.settings))
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
+	if p.ignoresSettings() {
+		p.data[earlierChangeKey] = []byte(p.changeDigest(Settings{Variables: map[string][]byte{}, Files: map[string][]byte{}}))
+		all = append(all, p.fromSecret(service.EarlierChangeVariable, earlierChangeKey))
+	}
 	if p.Retries != nil {
 		all = append(all, corev1.EnvVar{Name: service.RetriesVariable, Value: strconv.Itoa(int(*p.Retries))})
 	}

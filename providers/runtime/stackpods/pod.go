@@ -51,6 +51,9 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		Container: c, parts: b.parts(c), env: b, facts: b.Facts[c.Name], settings: b.Settings[c.Name], resources: b.Site.raiseRequests(b.resourcesOf(c)),
 		secret: names.ServiceSettings(b.Tenant, c.Name), data: map[string][]byte{},
 	}
+	if p.ignoresSettings() {
+		p.settings = Settings{}
+	}
 	if p.settings.Env != nil {
 		p.Env = p.settings.Env
 	}
@@ -85,6 +88,12 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		p.requireOwnSecret()
 	}
 	return p, nil
+}
+
+// ignoresSettings reports whether the container refers to no Secret or ConfigMap. Its settings are then empty, or missing if no other
+// container has a reference either.
+func (p *pod) ignoresSettings() bool {
+	return !p.env.KeepEmptySettings && len(p.References()) == 0 && p.settings.Bytes() == 0
 }
 
 // needsCommand returns an error if a setting requires the in-pod agent to wrap the container's command, and that command is unknown. It

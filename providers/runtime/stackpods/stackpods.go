@@ -64,6 +64,9 @@ type Input struct {
 	// WaitInInit selects how charts before 0.11.0 wait for dependencies. A full start waits in an init container, and a quick start has a
 	// startup probe.
 	WaitInInit bool
+	// KeepEmptySettings distinguishes empty settings from none, as with charts before 0.11.0. The first reference of any service to a Secret
+	// or ConfigMap then restarts all services.
+	KeepEmptySettings bool
 	// PrepareInImage gives every service an init container in its own image, as with charts before 0.11.0.
 	PrepareInImage bool
 }

@@ -381,3 +381,21 @@ func TestUndoRestoresTheFullPod(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherServicesFirstSecretChangesNothing(t *testing.T) {
+	in := shop()
+	before := built(t, in).Workloads[1]
+	empty, err := SettingsOf(in.Workspace.Containers()[1], nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	in.Settings = map[string]Settings{"migrate": empty}
+	after := built(t, in).Workloads[1]
+	if diff := cmp.Diff(before, after); diff != "" {
+		t.Error(diff)
+	}
+	in.KeepEmptySettings = true
+	if recorded := built(t, in).Workloads[1].Settings[service.ChangeKey]; string(after.Settings[earlierChangeKey]) != string(recorded) {
+		t.Error("the service runs again after an upgrade")
+	}
+}

@@ -77,7 +77,7 @@ func (p *pod) checkVariables() []corev1.EnvVar {
 
 // changeDigest returns a digest of the settings whose change reruns a one-off command. The digest is not salted, so that it is the same in
 // an environment that was cloned from a backup.
-func (p *pod) changeDigest() string {
+func (p *pod) changeDigest(settings Settings) string {
 	s := p.Service
 	s.Share, s.CPU, s.Memory, s.ExtendedResources = "", nil, "", nil
 	s.Aliases, s.DependsOn = nil, nil
@@ -91,7 +91,7 @@ func (p *pod) changeDigest() string {
 		s.Ready = s.Ready.DeepCopy()
 		s.Ready.TimeoutSeconds = 0
 	}
-	return Digest(s, p.settings.Variables, p.settings.Files, p.plan.Clone)
+	return Digest(s, settings.Variables, settings.Files, p.plan.Clone)
 }
 
 func (p *pod) fromSecret(name, key string) corev1.EnvVar {

@@ -10,18 +10,19 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/earlystart"
 )
 
-// stopEarlyPods makes the Deployments that [earlystart.Hold] has configured appear as stopped.
-func (w *Workloads) stopEarlyPods() {
-	for i := range w.deployments {
-		if d := &w.deployments[i]; earlystart.IsHeld(d) {
-			w.held = append(w.held, d.Labels[names.LabelService])
+// stopEarlyPods makes the Deployments that [earlystart.Hold] has configured appear as stopped, and returns their services.
+func stopEarlyPods(all []appsv1.Deployment) (held []string) {
+	for i := range all {
+		if d := &all[i]; earlystart.IsHeld(d) {
+			held = append(held, d.Labels[names.LabelService])
 			d.Spec.Replicas = new(int32(0))
 			d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
 		}
 	}
+	return held
 }
 
-// isHeld reports whether an object belongs to a service that [Workloads.stopEarlyPods] has stopped.
+// isHeld reports whether an object belongs to a service that [stopEarlyPods] has stopped.
 func (w Workloads) isHeld(obj metav1.Object) bool {
 	return slices.Contains(w.held, obj.GetLabels()[names.LabelService])
 }

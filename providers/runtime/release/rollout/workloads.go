@@ -62,7 +62,7 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	}
 	w := newWorkloads(p, deployments.Items)
 	if p.StartsEarly {
-		w.stopEarlyPods()
+		w.held = stopEarlyPods(w.deployments)
 	}
 	if p.Component != nil || len(w.deployments) < expected { // Only a custom runtime chart can have StatefulSets.
 		if err := List(ctx, r, p, &statefulSets); err != nil {
