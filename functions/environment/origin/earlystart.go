@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// maxEarlyData is the size above which a restore gains more from borrowing the services' CPU than from their early start.
+// maxEarlyData limits the size of a restore with an early start, because a restore cannot borrow the CPU of services that have pods.
 const maxEarlyData = 1 << 30
 
 // AllowsEarlyStart reports whether the pods of a new environment's services may start, and wait, during its restore. That is the case for a

@@ -2,7 +2,7 @@
 // scheduled and started, while the data is loaded. Each pod waits in the init container that prepares its volumes, before it reads or writes
 // any file. The restore still runs in pods of its own, so a service's pod never gets a backup's URLs.
 //
-// The first revision of the Helm release is stopped, but has waiting pods: [Hold]. The Release and the Task treat their Deployments as
+// The first revision of the Helm release is stopped, but has waiting pods: [Begin]. The Release and the Task treat their Deployments as
 // having no replicas. The revision that starts the environment has the same pod templates, and adds a key to each service's Secret, which
 // ends the wait: [Continue]. A Task that cannot proceed while the pods wait reverts to an ordinary stop: [Cancel].
 package earlystart
@@ -23,29 +23,30 @@ import (
 )
 
 const (
-	// annotationEarly marks a pod template that has the wait, and annotationHeld marks a Deployment whose pod must not end the wait yet.
+	// annotationEarly marks a pod template that has the wait.
 	annotationEarly = "steading.dev/early-start"
-	annotationHeld  = "steading.dev/awaits-data"
+	// annotationAwaitsData marks a Deployment whose pod must not end the wait yet.
+	annotationAwaitsData = "steading.dev/awaits-data"
 	// restored is the name of the Secret's key, and of the volume that has the key.
 	restored = "restored"
-	// wakesAtOnce limits the concurrent execs of [Wake].
-	wakesAtOnce = 8
+	// execsAtOnce limits the concurrent execs of [EndWait].
+	execsAtOnce = 8
 )
 
-// Hold gives the Deployment of a stopped service a pod that waits for the restore. secret is the name of the service's Secret.
-func Hold(d *appsv1.Deployment, secret string) {
+// Begin gives the Deployment of a stopped service a pod that waits for the restore. secret is the name of the service's Secret.
+func Begin(d *appsv1.Deployment, secret string) {
 	addWait(&d.Spec.Template, secret)
-	d.Annotations[annotationHeld] = "true"
+	d.Annotations[annotationAwaitsData] = "true"
 	d.Spec.Replicas = new(int32(1))
 }
 
-// Continue keeps the pod of [Hold], and adds the key that ends its wait to the Secret's data. A pod that replaces it does not wait.
+// Continue keeps the pod of [Begin], and adds the key that ends its wait to the Secret's data. A pod that replaces it does not wait.
 func Continue(d *appsv1.Deployment, secret string, data map[string][]byte) {
 	addWait(&d.Spec.Template, secret)
 	data[restored] = []byte("true")
 }
 
-// Cancel reverts [Hold].
+// Cancel reverts [Begin].
 func Cancel(d *appsv1.Deployment) {
 	t := &d.Spec.Template
 	if c := preparing(&t.Spec); c != nil && slices.Index(c.Command, service.AwaitDataCommand) == 1 {
@@ -54,14 +55,14 @@ func Cancel(d *appsv1.Deployment) {
 	}
 	t.Spec.Volumes = slices.DeleteFunc(t.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == restored })
 	delete(t.Annotations, annotationEarly)
-	delete(d.Annotations, annotationHeld)
+	delete(d.Annotations, annotationAwaitsData)
 	d.Spec.Replicas = new(int32(0))
 }
 
-// IsHeld reports whether a Deployment is in the state of [Hold]. It does not read the pod template.
-func IsHeld(d metav1.Object) bool { return d.GetAnnotations()[annotationHeld] != "" }
+// AwaitsData reports whether a Deployment is in the state of [Begin]. It does not read the pod template.
+func AwaitsData(d metav1.Object) bool { return d.GetAnnotations()[annotationAwaitsData] != "" }
 
-// HasWait reports whether a pod or a pod template comes from [Hold] or [Continue].
+// HasWait reports whether a pod or a pod template comes from [Begin] or [Continue].
 func HasWait(pod metav1.Object) bool { return pod.GetAnnotations()[annotationEarly] != "" }
 
 // IsWaiting reports whether a pod may be waiting for the restore. It does not read the pod's spec.
@@ -84,11 +85,11 @@ func StartedBefore(pod corev1.Pod, t time.Time) bool {
 // An Exec runs a command in a container.
 type Exec func(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error)
 
-// Wake ends the wait of running pods, because the kubelet updates their Secrets only once a minute. It ignores errors: a container that
+// EndWait ends the wait of running pods, because the kubelet updates their Secrets only once a minute. It ignores errors: a container that
 // starts after [Continue] gets the key anyway, and one that exits at once also ends the exec.
-func Wake(ctx context.Context, pods []corev1.Pod, exec Exec) {
+func EndWait(ctx context.Context, pods []corev1.Pod, exec Exec) {
 	var execs errgroup.Group
-	execs.SetLimit(wakesAtOnce)
+	execs.SetLimit(execsAtOnce)
 	for _, pod := range pods {
 		if c := preparing(&pod.Spec); c != nil && len(c.Command) > 0 && IsWaiting(pod) {
 			execs.Go(func() error {

@@ -76,7 +76,7 @@ func (e *external) deploy(ctx context.Context, key types.NamespacedName, p v1alp
 		return image, e.settings.problem
 	}
 	if e.onlyEndsWait(p) { // The pods then start while Helm runs.
-		e.wakeEarlyPods(ctx, p)
+		e.continueEarlyPods(ctx, p)
 	}
 	if err := e.generateForWorkspace(ctx, p); err != nil {
 		return image, err
@@ -124,7 +124,7 @@ func (e *external) deploy(ctx context.Context, key types.NamespacedName, p v1alp
 		BeforeUpgrade: func(kept []string) { e.saveBeforeStop(ctx, key, p, kept) },
 	})
 	if err == nil {
-		e.wakeEarlyPods(ctx, p)
+		e.continueEarlyPods(ctx, p)
 	}
 	return image, e.settings.redact(err)
 }

@@ -13,10 +13,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// wakeTimeout limits how long a deployment waits for the execs that wake its pods.
-const wakeTimeout = 10 * time.Second
+// continueTimeout limits how long a deployment waits for the execs that let its early pods continue.
+const continueTimeout = 10 * time.Second
 
-// startsEarly reports whether a deployment holds pods for a restore. Only the first install does, because no container has run before it.
+// startsEarly reports whether a deployment creates pods that wait for a restore. Only the first install does, because no container has run before it.
 func (e *external) startsEarly(p v1alpha1.ReleaseParameters) bool {
 	return p.StartsEarly && p.Power == steading.PowerStopped && len(e.history) == 0
 }
@@ -27,17 +27,17 @@ func (e *external) onlyEndsWait(p v1alpha1.ReleaseParameters) bool {
 	return len(e.history) == 1 && e.history[0].Request == digest(p, e.settings.version.from()...)
 }
 
-// wakeEarlyPods lets the pods that have waited for a restore continue, if a deployment starts the environment.
-func (e *external) wakeEarlyPods(ctx context.Context, p v1alpha1.ReleaseParameters) {
+// continueEarlyPods lets the pods that have waited for a restore continue, if a deployment starts the environment.
+func (e *external) continueEarlyPods(ctx context.Context, p v1alpha1.ReleaseParameters) {
 	// The context is canceled instead of timing out, so that one slow node does not trip the whole cluster's breaker.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer time.AfterFunc(wakeTimeout, cancel).Stop()
+	defer time.AfterFunc(continueTimeout, cancel).Stop()
 	cached, whole := &corev1.PodList{}, &corev1.PodList{}
 	if p.Power == steading.PowerStopped || rollout.List(ctx, e.cache, p, cached) != nil || !slices.ContainsFunc(cached.Items, earlystart.IsWaiting) {
 		return
 	}
 	if rollout.List(ctx, e.client, p, whole) == nil {
-		earlystart.Wake(ctx, whole.Items, e.cluster.Exec)
+		earlystart.EndWait(ctx, whole.Items, e.cluster.Exec)
 	}
 }

@@ -23,7 +23,7 @@ func earlyCluster(t *testing.T, mountsAgent bool) *cluster {
 func TestAnEarlyPodWaitsBeforeItMountsAnyFile(t *testing.T) {
 	for _, mountsAgent := range []bool{false, true} {
 		c := earlyCluster(t, mountsAgent)
-		if d := c.deployments[names.RuntimeContainer]; *d.Spec.Replicas != 0 || earlystart.IsHeld(d) {
+		if d := c.deployments[names.RuntimeContainer]; *d.Spec.Replicas != 0 || earlystart.AwaitsData(d) {
 			t.Error("the runtime starts early")
 		}
 		for _, name := range []string{"db", "migrate"} {
@@ -37,7 +37,7 @@ func TestAnEarlyPodWaitsBeforeItMountsAnyFile(t *testing.T) {
 				}
 				waits = waits || slices.Contains(init.Command, service.AwaitDataCommand)
 			}
-			if !waits || *d.Spec.Replicas != 1 || !earlystart.IsHeld(d) {
+			if !waits || *d.Spec.Replicas != 1 || !earlystart.AwaitsData(d) {
 				t.Errorf("%s has no waiting pod: %+v", name, d)
 			}
 		}
@@ -53,7 +53,7 @@ func TestAnEarlyPodIsKeptUntilItsServiceChanges(t *testing.T) {
 		early := c.deployments["db"].Spec
 		for range 2 {
 			c.deploy(false)
-			if d := c.deployments["db"]; !reflect.DeepEqual(early, d.Spec) || earlystart.IsHeld(d) || built(t, c.in).Workloads[0].Settings["restored"] == nil {
+			if d := c.deployments["db"]; !reflect.DeepEqual(early, d.Spec) || earlystart.AwaitsData(d) || built(t, c.in).Workloads[0].Settings["restored"] == nil {
 				t.Errorf("the pod is replaced, or still waits: %+v", d)
 			}
 		}
@@ -71,7 +71,7 @@ func TestAnEarlyStartEndsInAnOrdinaryStop(t *testing.T) {
 	earlystart.Cancel(canceled.deployments["db"])
 	stopped.deploy(true)
 	for name, c := range map[string]*cluster{"canceled": canceled, "stopped": stopped} {
-		if d := c.deployments["db"]; !reflect.DeepEqual(d.Spec, ordinary.deployments["db"].Spec) || earlystart.IsHeld(d) {
+		if d := c.deployments["db"]; !reflect.DeepEqual(d.Spec, ordinary.deployments["db"].Spec) || earlystart.AwaitsData(d) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

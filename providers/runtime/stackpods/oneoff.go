@@ -31,7 +31,7 @@ func finishes(c steading.Container, facts imageconfig.Facts) bool {
 func (p *pod) oneOffVariables() []corev1.EnvVar {
 	p.data[service.ChangeKey] = []byte(p.changeDigest(p.settings))
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
-	if p.ignoresSettings() {
+	if p.hasNoSettings() {
 		p.data[earlierChangeKey] = []byte(p.changeDigest(Settings{Variables: map[string][]byte{}, Files: map[string][]byte{}}))
 		all = append(all, p.fromSecret(service.EarlierChangeVariable, earlierChangeKey))
 	}

@@ -51,7 +51,7 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		Container: c, parts: b.parts(c), env: b, facts: b.Facts[c.Name], settings: b.Settings[c.Name], resources: b.Site.raiseRequests(b.resourcesOf(c)),
 		secret: names.ServiceSettings(b.Tenant, c.Name), data: map[string][]byte{},
 	}
-	if p.ignoresSettings() {
+	if p.hasNoSettings() {
 		p.settings = Settings{}
 	}
 	if p.settings.Env != nil {
@@ -90,9 +90,9 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	return p, nil
 }
 
-// ignoresSettings reports whether the container refers to no Secret or ConfigMap. Its settings are then empty, or missing if no other
+// hasNoSettings reports whether the container refers to no Secret or ConfigMap. Its settings are then empty, or missing if no other
 // container has a reference either.
-func (p *pod) ignoresSettings() bool {
+func (p *pod) hasNoSettings() bool {
 	return !p.env.KeepEmptySettings && len(p.References()) == 0 && p.settings.Bytes() == 0
 }
 

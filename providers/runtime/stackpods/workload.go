@@ -47,7 +47,7 @@ func (p *pod) workload() Workload {
 	}
 	switch {
 	case p.startsEarly():
-		earlystart.Hold(&d, p.secret)
+		earlystart.Begin(&d, p.secret)
 	case !p.stopped() && start.Early && start.Running == template:
 		earlystart.Continue(&d, p.secret, p.data)
 	}
@@ -59,7 +59,8 @@ func (p *pod) workload() Workload {
 	return w
 }
 
-// stopped reports whether the environment or this individual service is stopped. Stopping either does not change the pod's template.
+// stopped reports whether the environment or this individual service is stopped. Stopping either does not change the template of a
+// full start.
 func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Restarts.Stopped, p.Name) }
 
 // startsEarly reports whether the pod waits for a restore. The runtime's pod does not, because the kubelet must apply its fsGroup to the

@@ -23,7 +23,7 @@ const earlyStartTimeout = 30 * time.Second
 
 // startsEarly reports whether a Deployment's pod waits for this Task. Such a workload counts as stopped.
 func (e *external) startsEarly(d *appsv1.Deployment) bool {
-	return earlystart.IsHeld(d) && componentOf(d) == names.RuntimeContainer && e.want.HeldBy().Kind == backupv1.OriginKind
+	return earlystart.AwaitsData(d) && componentOf(d) == names.RuntimeContainer && e.want.HeldBy().Kind == backupv1.OriginKind
 }
 
 func (w workload) isEarly() bool { return w.early }

@@ -32,7 +32,7 @@ func newEarlyWorld(t *testing.T, holder string) earlyWorld {
 	w.web = parse[*appsv1.Deployment](t, `{"metadata": {"name": "web", "namespace": "acme-dev", "labels": {"steading.dev/service": "web"}, "annotations": {}},
 		"spec": {"template": {"metadata": {"annotations": {}}, "spec": {"initContainers": [{"name": "prepare", "command": ["agent", "prepare-service"]}],
 		"containers": [{"name": "service"}], "volumes": [{"name": "home", "persistentVolumeClaim": {"claimName": "acme-devops-home"}}]}}}}`)
-	earlystart.Hold(w.web, "settings")
+	earlystart.Begin(w.web, "settings")
 	w.pod = &corev1.Pod{ObjectMeta: inEnvironment("web-1"), Status: corev1.PodStatus{Phase: corev1.PodPending}}
 	w.pod.Labels = map[string]string{appsv1.DefaultDeploymentUniqueLabelKey: "1"}
 	w.pod.OwnerReferences = []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "web-1", Controller: new(true)}}
@@ -74,12 +74,12 @@ func TestARestoreRunsOnTheNodeOfTheEarlyPods(t *testing.T) {
 	w.ask(func(p *v1alpha1.TaskParameters) { p.RestoredFrom = "bundle" })
 	w.until("yielded", func() bool { return !precedence.BlocksDeployments(w.task) })
 	w.deleteTask()
-	if w.isStopped() || !earlystart.IsHeld(w.web) {
+	if w.isStopped() || !earlystart.AwaitsData(w.web) {
 		t.Errorf("the Task has changed the service: %+v", w.web)
 	}
 }
 
-func TestARestoreCancelsAnEarlyStartThatIsInItsWay(t *testing.T) {
+func TestARestoreCancelsAnEarlyStartThatBlocksIt(t *testing.T) {
 	for name, obstacle := range map[string]func(earlyWorld){
 		"no node": func(w earlyWorld) { w.api.Clock.Step(earlyStartTimeout) },
 		"a server": func(w earlyWorld) {
@@ -98,7 +98,7 @@ func TestARestoreCancelsAnEarlyStartThatIsInItsWay(t *testing.T) {
 			for range 8 {
 				w.reconcile()
 			}
-			if !w.isStopped() || earlystart.IsHeld(w.web) || w.node.jobs > 0 {
+			if !w.isStopped() || earlystart.AwaitsData(w.web) || w.node.jobs > 0 {
 				t.Fatalf("%d steps have started beside %+v", w.node.jobs, w.web)
 			}
 			if command := w.web.Spec.Template.Spec.InitContainers[0].Command; !slices.Equal(command, []string{"agent", "prepare-service"}) {

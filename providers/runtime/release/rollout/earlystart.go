@@ -10,19 +10,19 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/earlystart"
 )
 
-// stopEarlyPods makes the Deployments that [earlystart.Hold] has configured appear as stopped, and returns their services.
-func stopEarlyPods(all []appsv1.Deployment) (held []string) {
+// stopEarlyPods makes the Deployments that [earlystart.Begin] has configured appear as stopped, and returns their services.
+func stopEarlyPods(all []appsv1.Deployment) (services []string) {
 	for i := range all {
-		if d := &all[i]; earlystart.IsHeld(d) {
-			held = append(held, d.Labels[names.LabelService])
+		if d := &all[i]; earlystart.AwaitsData(d) {
+			services = append(services, d.Labels[names.LabelService])
 			d.Spec.Replicas = new(int32(0))
 			d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
 		}
 	}
-	return held
+	return services
 }
 
-// isHeld reports whether an object belongs to a service that [stopEarlyPods] has stopped.
-func (w Workloads) isHeld(obj metav1.Object) bool {
-	return slices.Contains(w.held, obj.GetLabels()[names.LabelService])
+// awaitsData reports whether an object belongs to a service that [stopEarlyPods] has stopped.
+func (w Workloads) awaitsData(obj metav1.Object) bool {
+	return slices.Contains(w.early, obj.GetLabels()[names.LabelService])
 }

@@ -20,7 +20,7 @@ func TestAnEarlyPodCountsAsStoppedOnlyDuringItsRestore(t *testing.T) {
 	rs.Namespace, pod.Namespace = d.Namespace, d.Namespace
 	d.Annotations, d.Spec.Template.Annotations = map[string]string{ReleaseNameAnnotation: d.Name}, map[string]string{}
 	d.Spec.Template.Spec.InitContainers = []corev1.Container{{Name: "prepare", Command: []string{"agent"}}}
-	earlystart.Hold(&d, "settings")
+	earlystart.Begin(&d, "settings")
 	api := apiserver.New(t, &d, &rs, &pod)
 	for _, restores := range []bool{true, false} {
 		p := v1alpha1.ReleaseParameters{

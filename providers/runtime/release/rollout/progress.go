@@ -116,7 +116,7 @@ func (w Workloads) waiting() (string, error) {
 	objs := make([]client.Object, 0, len(w.deployments)+len(w.statefulSets))
 	for i := range w.deployments {
 		w.deployments[i].SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("Deployment"))
-		if w.ignores(w.deployments[i].Labels[names.LabelService]) || w.isHeld(&w.deployments[i]) {
+		if w.ignores(w.deployments[i].Labels[names.LabelService]) || w.awaitsData(&w.deployments[i]) {
 			continue
 		}
 		if w.exhausted(&w.deployments[i]) {

@@ -34,8 +34,8 @@ type Workloads struct {
 	services []steading.Service
 	// stopped lists the services that are stopped individually while the others run.
 	stopped []string
-	// held lists the services whose pods wait for a restore, and which therefore count as stopped.
-	held []string
+	// early lists the services whose pods wait for a restore, and which therefore count as stopped.
+	early []string
 	// setup is the sum of the timeouts of the runtime's setup steps.
 	setup time.Duration
 	// ChangeBegan is when the request was first deployed, by the cluster's clock. If it is zero, all pods count as new.
@@ -62,7 +62,7 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	}
 	w := newWorkloads(p, deployments.Items)
 	if p.StartsEarly {
-		w.held = stopEarlyPods(w.deployments)
+		w.early = stopEarlyPods(w.deployments)
 	}
 	if p.Component != nil || len(w.deployments) < expected { // Only a custom runtime chart can have StatefulSets.
 		if err := List(ctx, r, p, &statefulSets); err != nil {
@@ -128,7 +128,7 @@ func (w Workloads) withPods(p v1alpha1.ReleaseParameters, replicaSets []appsv1.R
 		}
 	}
 	for i := range pods {
-		if pod := &pods[i]; w.owns(pod) && !w.isHeld(pod) || detached(pod, p) {
+		if pod := &pods[i]; w.owns(pod) && !w.awaitsData(pod) || detached(pod, p) {
 			w.pods = append(w.pods, *pod)
 		}
 	}
