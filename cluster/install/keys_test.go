@@ -79,8 +79,8 @@ func keyGroups() map[string]keyGroup {
 		// Any user who works in an environment can choose its charts. Each key must therefore affect only that environment, within its
 		// quota.
 		"on objects in an environment, by its charts": {
-			keys: `agent-mount avoids-nodes before-hold component follows full-start given-annotations held image-facts kept leaders left-out memory
-				mounts-agent moved needs
+			keys: `agent-mount avoids-nodes awaits-data before-hold component early-start follows full-start given-annotations held image-facts kept
+				leaders left-out memory mounts-agent moved needs
 				preparation prepared renewal replaces report restored-components restored-from unfinished-restore revision service settings step stores template
 				variables volume waits release.steading.dev/class release.steading.dev/closed release.steading.dev/failed-request
 				release.steading.dev/hooks release.steading.dev/image-choice release.steading.dev/image-reason release.steading.dev/left-out
