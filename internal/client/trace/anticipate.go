@@ -14,10 +14,14 @@ import (
 // returns c.
 func (c *Chain) Anticipate() *Chain {
 	e, ok := c.Claim.(*steading.Environment)
-	if !ok || c.Behind || !onlyDelayRemains(e) {
+	if !ok || !settling.Is(e) || !awaitsOnlyRollout(c, e) {
 		return c
 	}
-	e = e.DeepCopy()
+	return c.asReady(e.DeepCopy())
+}
+
+// asReady marks a copy of c's environment as ready, and returns its chain. It returns c if something else keeps it from being ready.
+func (c *Chain) asReady(e *steading.Environment) *Chain {
 	e.Status.Phase = steading.EnvironmentRunning
 	e.Status.Power = steading.PowerRunning
 	e.Status.Message = ""
@@ -35,10 +39,10 @@ func (c *Chain) Anticipate() *Chain {
 	return &ready
 }
 
-// onlyDelayRemains reports whether an environment is settling, and waits for nothing else, such as its URLs or a component.
-func onlyDelayRemains(e *steading.Environment) bool {
+// awaitsOnlyRollout reports whether an environment rolls out its last change, and waits for nothing else, such as its URLs or a component.
+func awaitsOnlyRollout(chain *Chain, e *steading.Environment) bool {
 	isPending := func(c xpv2.Condition) bool {
 		return c.Type != xpv2.TypeReady && c.Type != steading.ConditionDeployed && StateOf(c) == Waiting
 	}
-	return settling.Is(e) && e.Status.Phase == steading.EnvironmentProvisioning && !slices.ContainsFunc(e.Status.Conditions, isPending)
+	return !chain.Behind && settling.RollsOut(e) && e.Status.Phase == steading.EnvironmentProvisioning && !slices.ContainsFunc(e.Status.Conditions, isPending)
 }

@@ -5,6 +5,8 @@ package trace
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/claimstatus"
 	"github.com/steading-dev/steading/internal/client"
@@ -35,6 +37,9 @@ type Chain struct {
 	Behind bool `json:"-"`
 	// Anticipated is true if the claim is not ready yet, and [Chain.Anticipate] has derived this chain.
 	Anticipated bool `json:"-"`
+
+	// allPods holds an environment's pods, including those that Root omits.
+	allPods []*corev1.Pod
 }
 
 // State is the overall health of a claim or of a [Part].

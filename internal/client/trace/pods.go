@@ -23,6 +23,7 @@ const reasonNotReady = "NotReady"
 func (r *chainBuilder) pods(ctx context.Context, e *steading.Environment) {
 	pods, allowed := listIfAllowed[*corev1.Pod](ctx, r, podsIn(e))
 	if allowed {
+		r.allPods = slices.Clone(pods)
 		r.progress(e, pods)
 	}
 	// Omit a service's healthy pods, since they add nothing to the service's own line.

@@ -88,10 +88,14 @@ func listIfAllowed[T any](ctx context.Context, r *chainBuilder, ref client.Ref) 
 
 // followPause returns the minimum interval between two chains when objects other than the claim change. It grows with a stack, because each
 // chain decodes all pods and events. A change to the claim itself is shown immediately, because the claim's status holds the result that
-// the caller waits for.
-func followPause(c *Chain) time.Duration {
+// the caller waits for. The pause is shorter during a short change of a stack, because the pods may hold that result: see [Replacement].
+func (r *chainBuilder) followPause() time.Duration {
 	const shortest, perService = 400 * time.Millisecond, 40 * time.Millisecond
-	return max(shortest, time.Duration(len(c.Services))*perService)
+	pause := max(shortest, time.Duration(len(r.Services))*perService)
+	if r.depth == progressOnly && len(r.Services) > 0 && !isInitialRollout(r.Claim) {
+		return pause / 10
+	}
+	return pause
 }
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends. It reads
@@ -136,7 +140,7 @@ func follow(ctx context.Context, c *client.Client, ref client.Ref, slowAt time.T
 		select {
 		case <-claimChanged:
 			continue
-		case <-time.After(followPause(&r.Chain)):
+		case <-time.After(r.followPause()):
 		case <-ctx.Done():
 		}
 		select {

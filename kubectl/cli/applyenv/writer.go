@@ -35,6 +35,8 @@ type Writer struct {
 	WaitTimeout time.Duration
 	// UntilListening ends a wait once the containers without a ready check listen, unless WaitTimeout is set.
 	UntilListening bool
+	// Replacement, if set, also ends such a wait once the new pods have passed their ready checks.
+	Replacement *trace.Replacement
 }
 
 // ChangeTimeout returns how long to wait for a change that has been written. Zero is no limit.
@@ -90,7 +92,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 // Follow watches a written change until done returns true, and prints its progress with the time since began.
 func (w *Writer) Follow(ctx context.Context, began time.Time, e *steading.Environment, progress io.Writer, done func(*trace.Chain) bool) (*trace.Chain, error) {
 	if w.UntilListening && w.WaitTimeout == 0 {
-		return traceprint.AwaitListening(ctx, began, w.Caller, e, w.ChangeTimeout(), progress, done)
+		return traceprint.AwaitListening(ctx, began, w.Caller, e, w.ChangeTimeout(), progress, w.Replacement, done)
 	}
 	return traceprint.AwaitSince(ctx, began, w.Caller, e, w.ChangeTimeout(), progress, done)
 }

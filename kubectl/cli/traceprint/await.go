@@ -27,11 +27,12 @@ func AwaitSince(
 	return await(ctx, began, c, claim, timeout, steps, func(now *trace.Chain) *trace.Chain { return now }, done)
 }
 
-// AwaitListening is like [AwaitSince], but treats an environment as ready once its containers listen. See [trace.Chain.Anticipate].
+// AwaitListening is like [AwaitSince], but treats an environment as ready once its containers listen. See [trace.Replacement.Anticipate].
 func AwaitListening(
-	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*trace.Chain) bool,
+	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer,
+	r *trace.Replacement, done func(*trace.Chain) bool,
 ) (*trace.Chain, error) {
-	return await(ctx, began, c, claim, timeout, steps, (*trace.Chain).Anticipate, done)
+	return await(ctx, began, c, claim, timeout, steps, r.Anticipate, done)
 }
 
 func await(

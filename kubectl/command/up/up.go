@@ -21,6 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
+	"github.com/steading-dev/steading/internal/client/trace"
 	"github.com/steading-dev/steading/kubectl/cli/applyenv"
 	"github.com/steading-dev/steading/kubectl/cli/terminal"
 	"github.com/steading-dev/steading/kubectl/command/containercmd"
@@ -257,6 +258,9 @@ func (op *operation) deploy(ctx context.Context, pl *planner, d *deployment) err
 		return (&attachment{rollout: r}).runUntilExit(ctx)
 	}
 	r.UntilListening = op.mode == modeUp && !op.InCI && !op.Watch
+	if len(d.restarts.containers)+len(d.switches) == 0 {
+		r.Replacement = trace.ReplacementOf(d.stored)
+	}
 	e, err := r.await(ctx)
 	if err != nil {
 		return err
