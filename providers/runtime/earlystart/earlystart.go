@@ -11,7 +11,6 @@ import (
 	"context"
 	"path"
 	"slices"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
@@ -69,16 +68,6 @@ func HasWait(pod metav1.Object) bool { return pod.GetAnnotations()[annotationEar
 func IsWaiting(pod corev1.Pod) bool {
 	return HasWait(&pod) && pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return c.Name == imagevolumes.Container && c.State.Terminated == nil
-	})
-}
-
-// StartedBefore reports whether a pod was created before a given time. An early pod must also have ended its wait by then.
-func StartedBefore(pod corev1.Pod, t time.Time) bool {
-	if !HasWait(&pod) {
-		return pod.CreationTimestamp.Time.Before(t)
-	}
-	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
-		return c.Name == imagevolumes.Container && c.State.Terminated != nil && c.State.Terminated.FinishedAt.Time.Before(t)
 	})
 }
 

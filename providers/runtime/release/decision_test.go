@@ -340,6 +340,13 @@ func TestAChangeBeginsWithTheFirstRevisionOfItsRequest(t *testing.T) {
 	if got := history.ChangeBegan().Unix(); got != 2 {
 		t.Errorf("it began with record %d", got)
 	}
+	for stopped, want := range []bool{false, true, false, false} {
+		history[stopped].Power = steading.PowerStopped
+		if history.FollowsStop() != want {
+			t.Errorf("with a stop in record %d, the change follows a stop: %t", stopped, !want)
+		}
+		history[stopped].Power = steading.PowerRunning
+	}
 }
 
 func TestARollbackThatTheQuotaRejectsIsAFailure(t *testing.T) {

@@ -243,6 +243,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		w.RecoverResults(e.resultReader(ctx, mg.Name))
 		w.Patience = e.patience
 		w.ChangeBegan = history.ChangeBegan()
+		w.FollowsStop = history.FollowsStop()
 		if err := e.observeCrashes(ctx, mg, &w); err != nil {
 			return nil, err
 		}

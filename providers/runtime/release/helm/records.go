@@ -121,6 +121,16 @@ func (h History) ChangeBegan() (began time.Time) {
 	return began
 }
 
+// FollowsStop reports whether the environment was stopped before the newest record's request.
+func (h History) FollowsStop() bool {
+	for _, r := range slices.Backward(h) {
+		if r.Request != h.Last().Request {
+			return r.Power == steading.PowerStopped
+		}
+	}
+	return false
+}
+
 // Last returns the newest record, or nil.
 func (h History) Last() *Record {
 	if len(h) == 0 {

@@ -35,7 +35,9 @@ func (w Workloads) ignores(service string) bool {
 // keepsPod reports whether a Deployment's pod is older than the change, and is not about to be replaced.
 func (w Workloads) keepsPod(d *appsv1.Deployment) bool {
 	pods := w.upcomingOf(d.Labels[names.LabelService])
-	isNew := func(pod corev1.Pod) bool { return !earlystart.StartedBefore(pod, w.ChangeBegan) }
+	isNew := func(pod corev1.Pod) bool { // An early pod is older than the change that starts its command.
+		return !pod.CreationTimestamp.Time.Before(w.ChangeBegan) || w.FollowsStop && earlystart.HasWait(&pod)
+	}
 	return isCurrent(d) && len(pods) > 0 && !slices.ContainsFunc(pods, isNew)
 }
 

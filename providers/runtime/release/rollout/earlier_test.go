@@ -30,11 +30,7 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 		w.services[1].DependsOn = []steading.Dependency{{Service: "job"}}
 		w.deployments[1].Annotations = map[string]string{names.AnnotationNeeds: "job"}
 	}
-	waitedUntil := func(w *Workloads, end metav1.Time) {
-		w.pods[0].Annotations = map[string]string{"steading.dev/early-start": "true"}
-		finished := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{FinishedAt: end}}
-		w.pods[0].Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: "prepare", State: finished}}
-	}
+	startedEarly := func(w *Workloads) { w.pods[0].Annotations = map[string]string{"steading.dev/early-start": "true"} }
 	for name, tc := range map[string]struct {
 		edit          func(*Workloads)
 		done, failing bool
@@ -42,8 +38,8 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 		"Unrelated":          {edit: func(*Workloads) {}, done: true},
 		"AnotherStarts":      {edit: starts},
 		"StartedByTheChange": {edit: func(w *Workloads) { w.pods[0].CreationTimestamp = metav1.NewTime(fixture.Now) }, failing: true},
-		"WaitedForTheChange": {edit: func(w *Workloads) { waitedUntil(w, metav1.NewTime(fixture.Now)) }, failing: true},
-		"WaitedLongAgo":      {edit: func(w *Workloads) { waitedUntil(w, old) }, done: true},
+		"WaitedForTheChange": {edit: func(w *Workloads) { startedEarly(w); w.FollowsStop = true }, failing: true},
+		"WaitedLongAgo":      {edit: startedEarly, done: true},
 		"AboutToBeReplaced":  {edit: func(w *Workloads) { w.deployments[0].Generation++ }},
 		"ANewPodWaitsForIt":  {edit: waits, failing: true},
 		"AnOldPodWaitsForIt": {edit: func(w *Workloads) { waits(w); w.pods[1].CreationTimestamp = old }, done: true},

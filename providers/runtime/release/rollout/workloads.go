@@ -40,6 +40,8 @@ type Workloads struct {
 	setup time.Duration
 	// ChangeBegan is when the request was first deployed, by the cluster's clock. If it is zero, all pods count as new.
 	ChangeBegan time.Time
+	// FollowsStop is true if the environment was stopped before that request.
+	FollowsStop bool
 	// Volumes holds the volumes by their names in spec.volumes, and the home as "". It is needed only for [Workloads.CrashingPods].
 	Volumes map[string]Volume
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultSchedulingTimeout].
