@@ -1,6 +1,7 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -60,9 +61,14 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 	runs := func(c *trace.Chain) bool {
 		return (c.State == trace.Good && c.Reached(start) || r.othersFailed(e) && r.selectedRun(e)) && switches.Reached(e)
 	}
+	var written *steading.Environment // The change as the API server has stored it, with its defaults.
+	var replaced []string
 	last, err := r.Follow(ctx, r.began, e, r.details(), func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
-			e = now
+			e, written = now, cmp.Or(written, now)
+		}
+		if replaced = r.replacedChanges(written, e); len(replaced) > 0 {
+			return true
 		}
 		if !placed && e.Status.Context != nil {
 			placed = true
@@ -94,6 +100,9 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 		r.sayPublicCause(last)
 		return nil, err
 	}
+	if len(replaced) > 0 {
+		return nil, fmt.Errorf("another change of %s has replaced this one. To follow it: kubectl steading status --watch %s", abbreviateList(replaced), last.Argument())
+	}
 	r.anticipated = last.Anticipated
 	missingData := r.checkData(e)
 	if runs(last) {
@@ -120,6 +129,16 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 	}
 	s.Paragraph(explainFields(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
+}
+
+// replacedChanges returns the containers that this up has changed, and that someone else has changed again since. Their rollout then says
+// nothing about this change. A preview or a watch expects later changes.
+func (r *rollout) replacedChanges(written, now *steading.Environment) []string {
+	if r.mode != modeUp || r.flags.InCI || r.flags.Watch || written == nil || written.Generation == now.Generation {
+		return nil
+	}
+	own := changedContainers(r.stored, written)
+	return slices.DeleteFunc(changedContainers(now, written), func(name string) bool { return !slices.Contains(own, name) })
 }
 
 // isFinal reports whether a successful change cannot be rolled back anymore. If the wait has ended early, it waits for that result.

@@ -112,3 +112,25 @@ func TestAStateFromBeforeTheChangeIsNotShown(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyALaterChangeOfTheSameServiceReplacesAChange(t *testing.T) {
+	of := func(generation int64, db, web string) *steading.Environment {
+		e := &steading.Environment{Spec: steading.EnvironmentSpec{Services: []steading.Service{{Name: "db", Image: db}, {Name: "web", Image: web}}}}
+		e.Generation = generation
+		return e
+	}
+	r, written := &rollout{deployPlan: &deployPlan{stored: of(1, "a", "a")}, mode: modeUp}, of(2, "a", "b")
+	for name, tc := range map[string]struct {
+		now  *steading.Environment
+		want string
+	}{
+		"no later change":  {written, ""},
+		"another service":  {of(3, "c", "b"), ""},
+		"the same service": {of(3, "a", "c"), "web"},
+		"a revert":         {of(3, "a", "a"), "web"},
+	} {
+		if got := strings.Join(r.replacedChanges(written, tc.now), " "); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}

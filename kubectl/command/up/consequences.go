@@ -60,7 +60,7 @@ func sayRestarts(to io.Writer, stored, e *steading.Environment) {
 	switch {
 	case len(restarted) == 0:
 	case runsEarlierVersion(stored):
-		terminal.Say(to, "This replaces a change that was not deployed. Only the services that differ from the running version are restarted")
+		terminal.Say(to, "This replaces a change that is not running. Only the services that differ from the running version are restarted")
 	default:
 		terminal.Say(to, "This changes and restarts "+abbreviateList(restarted))
 	}

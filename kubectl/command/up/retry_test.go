@@ -34,7 +34,7 @@ func TestRevertingARefusedChangeAnnouncesNoRestart(t *testing.T) {
 	c.want("up", "shop: db seed tests")
 	c.edit(func(e *steading.Environment) { e.Spec.Services[0].Image = "refused.example.com/db" })
 	c.edit(setFalse(steading.ConditionAdmitted, steading.ReasonImageDenied))
-	if out := c.wantExit("up --wait=false", 0, "replaces a change that was not deployed"); strings.Contains(out, "changes and restarts") {
+	if out := c.wantExit("up --wait=false", 0, "replaces a change that is not running"); strings.Contains(out, "changes and restarts") {
 		t.Errorf("up announces a restart:\n%s", out)
 	}
 }
