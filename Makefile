@@ -14,6 +14,8 @@ OPTIMIZED := std $(addprefix github.com/klauspost/compress/,flate fse huff0 inte
 # With -trimpath, other clones and the binaries of a local platform share Go's build cache.
 USER_GOFLAGS := $(shell $(GO) env GOFLAGS)
 export GOFLAGS = $(strip $(USER_GOFLAGS) -trimpath '-gcflags=all=$(STEADING_GCFLAGS)' $(OPTIMIZED:%=-gcflags=%=))
+# The compiler is faster if it collects garbage less often. test/run sets the same for the tests.
+generate lint: export GOFLAGS += '-toolexec=env GOGC=400 GOMEMLIMIT=2GiB'
 # No package needs cgo. With cgo, Go links with gcc whenever a library imports the package plugin, which takes twice as long.
 export CGO_ENABLED := 0
 # The newest Argo CD and Crossplane need a newer Go, which the go command downloads for their modules only.
@@ -164,7 +166,7 @@ test-git: ## Clone from a real sshd, and reach the agent with OpenSSH's clients.
 .PHONY: test-forge
 test-forge: ## Test runner pools with Gitea and its runner, on a real node and in an emulated guest. Needs root on Debian 12, and micromamba.
 	$(GO) test -count=1 -timeout 30m -tags long,node $(TESTFLAGS) ./test/suites/forge
-	$(GO) test -count=1 -timeout 60m -tags long,node -run 'Forge|TestStories/Forge' $(TESTFLAGS) ./test/suites/node
+	$(GO) test -count=1 -timeout 60m -tags long,node -run Forge $(TESTFLAGS) ./test/suites/node
 
 .PHONY: test-argocd
 test-argocd: argocd-tools ## Run the health checks of cluster/argocd in Argo CD's own code.
@@ -179,7 +181,7 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 	@$(RUN_TESTS) upgrade -v $(TESTFLAGS)
 
 .PHONY: test-ci
-test-ci: tools argocd-tools ## Run all unit tests, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge in parallel.
+test-ci: tools ## Run all unit tests, suites, test-node, test-engine, test-recipes, test-git, test-page, test-upgrade and the short tests of test-forge in parallel.
 	@$(RUN_TESTS) ci $(TESTFLAGS)
 
 # The oldest Kubernetes that Steading supports, in a version that conda-forge provides. local/tools/kubernetes-newest pins the newest.

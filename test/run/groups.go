@@ -69,7 +69,7 @@ var groups = map[string]group{
 	"argocd":  {suites: []suite{argocd}},
 	"process": {suites: []suite{folder("test/suites/process", "node")}},
 	"page":    {suites: []suite{{name: "test/scenarios/page", dirs: exclusive.dirs, tags: "node", library: "test/scenarios/page"}}},
-	"ci":      {unit: true, suites: []suite{node, folder("test/suites/exclusive", "node"), shared, upgrade, machines, recipes, claims, git, folder("test/suites/forge", "node"), argocd}},
+	"ci":      {unit: true, suites: []suite{node, folder("test/suites/exclusive", "node"), shared, upgrade, machines, recipes, claims, git, folder("test/suites/forge", "node")}},
 }
 
 func folder(dir, tags string) suite { return suite{name: dir, dirs: []string{dir}, tags: tags} }

@@ -29,10 +29,6 @@ var Shared = harness.Stories{
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testEachTransitionRecordsOneEvent,
-	testUpdates,
-	testUnschedulable,
-	testGPUs,
-	testStackFindsANodeWithRoom,
 	testEnvironmentExposed,
 	testAContextGetsAGate,
 	testOnlyOneConcurrentClaimIsAdmitted,
@@ -69,6 +65,14 @@ var LongExclusive = harness.Stories{
 	testAllowedImagesForAllPods,
 	testContextOutageAndRecovery,
 	testALostContextCanBeAbandoned,
+}
+
+// LongScheduling lists the long tests of when and where pods are scheduled. They need exclusive use of the platform.
+var LongScheduling = harness.Stories{
+	testUpdates,
+	testUnschedulable,
+	testGPUs,
+	testStackFindsANodeWithRoom,
 }
 
 // ExternalSecrets lists the External Secrets test, which needs exclusive use of the platform. It is a separate list because the External

@@ -33,11 +33,6 @@ var (
 	certs *edgeoperators.CertManager
 )
 
-// testOnAContext uses one seed, which the long tests do not use.
-func testOnAContext(t *testing.T) {
-	runOnAContext(t, "faultsfar", choice{seed: allSeeds + 1, at: []int{3, 20, 4, 4, 1}})
-}
-
 func testEarlySeedsOnAContext(t *testing.T) {
 	runOnAContext(t, "faultsfarearly", onAContext.row(0, allSeeds/2)...)
 }

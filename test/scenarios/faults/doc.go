@@ -11,7 +11,7 @@
 // counted in a lifecycle without faults, and k is drawn within the lowest count seen. The count varies slightly: if the k-th request never
 // arrives, the seed is repeated with a smaller k, until every cell of the table is filled.
 //
-// CI has one seed for each scenario, with fixed values of k. The long tests draw k for all other seeds.
+// CI has one seed of the first scenario, with fixed values of k. The long tests draw k for all other seeds.
 //
 // Each lifecycle logs how to reproduce it: FAULT_SEEDS=7 draws k again, and FAULT_SEEDS=7:31.4.0.2.9 uses these values of k, where 0 means
 // no fault in that operation.

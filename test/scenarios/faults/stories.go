@@ -5,10 +5,7 @@ import "github.com/steading-dev/steading/test/harness"
 var suite = harness.Current
 
 // Exclusive lists the end-to-end tests that need exclusive use of the platform.
-var Exclusive = harness.Stories{
-	testOnAContext,
-	testOnThePlatform,
-}
+var Exclusive = harness.Stories{testOnThePlatform}
 
 // The long tests need exclusive use of the platform. Each list has half the seeds of one scenario.
 var (

@@ -11,11 +11,11 @@ var Exclusive = harness.Stories{
 	testWebUI,
 	testSignIn,
 	testHostedWebUI,
-	testAColleagueSignsIn,
 }
 
 // LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
+	testAColleagueSignsIn,
 	testTheWebUISurvivesAnAPIServerOutage,
 	testAMemberCreatesAndDeletesInTheWebUI,
 	testAMemberFreesQuotaForABlockedStart,

@@ -17,6 +17,8 @@ func TestRareExclusiveScenarios(t *testing.T) {
 	harness.InTurn(t, acceptance.LongExclusive, crossplane.LongExclusive, runners.LongExclusive, page.LongExclusive)
 }
 
+func TestScheduling(t *testing.T) { harness.InTurn(t, acceptance.LongScheduling) }
+
 func TestExternalSecrets(t *testing.T) { harness.InTurn(t, acceptance.ExternalSecrets) }
 
 func TestPrometheus(t *testing.T) { harness.InTurn(t, backups.LongPrometheus) }

@@ -27,7 +27,7 @@ import (
 // TestForgeRunsWorkflows uses the real Gitea and its runner. Each subtest has its own tenant, label and repository.
 func TestForgeRunsWorkflows(t *testing.T) {
 	beginLong(t)
-	typed(t, "platform forge")
+	makeForge(t)
 	t.Run("SideBySide", func(t *testing.T) {
 		sideBySide(t, map[string]func(*testing.T){"Cache": forgeCache, "CutShort": forgeCutShort, "Docker": dockerDaemons, "Reusable": forgeReusable})
 	})

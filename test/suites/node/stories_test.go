@@ -16,7 +16,7 @@ import (
 func TestStories(t *testing.T) {
 	harness.Together(t, harness.Stories{
 		testTutorial, testTheDefaultsLoseNoData, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersEnterEnvironments,
-		testMakeForge, testJobsRunOnce, testPrivateRepositoryAndSecret, testSetUp, testWorkInTheDefaultRuntime, testPackages,
+		testJobsRunOnce, testPrivateRepositoryAndSecret, testSetUp, testWorkInTheDefaultRuntime, testPackages,
 	})
 }
 

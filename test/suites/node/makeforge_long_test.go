@@ -1,4 +1,4 @@
-//go:build node
+//go:build node && long
 
 package node
 
@@ -17,8 +17,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testMakeForge pushes to a real Gitea server, whose real runner then clones the repository over TLS with a private CA.
-func testMakeForge(t *testing.T) {
+// makeForge pushes to a real Gitea server, whose real runner then clones the repository over TLS with a private CA.
+func makeForge(t *testing.T) {
+	t.Helper()
 	typed(t, "platform forge", "job build: success", "job test: success", "Sign in as")
 	example := suite.Forge.Example
 	jobs, err := example.Jobs(t.Context())
