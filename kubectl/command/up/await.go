@@ -67,7 +67,8 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e, written = now, cmp.Or(written, now)
 		}
-		if replaced = r.replacedChanges(written, e); len(replaced) > 0 {
+		replaced = r.replacedChanges(written, e)
+		if len(replaced) > 0 {
 			return true
 		}
 		if !placed && e.Status.Context != nil {
