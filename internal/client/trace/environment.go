@@ -9,6 +9,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/client"
@@ -105,7 +106,7 @@ func (c *Chain) VolumeLost() bool {
 // Failed reports whether an environment was rejected or could not be deployed. It ignores other failures, because they are often transient.
 func (c *Chain) Failed() bool {
 	e, ok := c.Claim.(*steading.Environment)
-	if !ok || c.State != Broken {
+	if !ok || c.State != Broken || isBeingRepaired(e) {
 		return false
 	}
 	// Require a failed condition as well as the phase. Crossplane writes the conditions after the phase, and the failure report needs both.
@@ -123,6 +124,12 @@ func (c *Chain) Failed() bool {
 			e.Status.GetCondition(steading.ConditionBoundaryReady).Reason == steading.ReasonForeignNamespace ||
 			slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool { return c.State == steading.ComponentFailed })
 	}
+}
+
+// isBeingRepaired reports whether an environment has partially restored data, and is paused for a restore that may complete it.
+func isBeingRepaired(e *steading.Environment) bool {
+	by := e.Status.PausedBy
+	return by != nil && by.Kind == backupv1.TenantRestoreKind && e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRestoreUnfinished
 }
 
 // BundleRefused reports whether the platform rejects the backup that an environment should start from.

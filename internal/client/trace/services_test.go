@@ -65,6 +65,16 @@ func TestACheckFailsTheWaitOnceItsTimeIsUp(t *testing.T) {
 	}
 }
 
+func TestAnUnfinishedRestoreFailsTheWaitUnlessARestoreIsRunning(t *testing.T) {
+	for by, want := range map[*steading.Holder]bool{nil: true, {Kind: "TenantExport"}: true, {Kind: "TenantRestore"}: false} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentFailed, PausedBy: by}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Status: corev1.ConditionFalse, Reason: steading.ReasonRestoreUnfinished})
+		if got := (&Chain{Summary: Summarize(e), Claim: e}).Failed(); got != want {
+			t.Errorf("paused by %v, Failed is %t", by, got)
+		}
+	}
+}
+
 func TestUnavailableFunctionIsNotARefusal(t *testing.T) {
 	for _, admitted := range []xpv2.Condition{
 		{Type: steading.ConditionAdmitted, Status: corev1.ConditionUnknown, Reason: "FatalError"},
