@@ -61,7 +61,7 @@ func (r *rollout) awaitServices(ctx context.Context) (*steading.Environment, err
 	runs := func(c *trace.Chain) bool {
 		return (c.State == trace.Good && c.Reached(start) || r.othersFailed(e) && r.selectedRun(e)) && switches.Reached(e)
 	}
-	var written *steading.Environment // The change as the API server has stored it, with its defaults.
+	var written *steading.Environment // The first claim that the platform has observed. Unlike r.claim, it has its defaults.
 	var replaced []string
 	last, err := r.Follow(ctx, r.began, e, r.details(), func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
